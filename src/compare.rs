@@ -35,8 +35,8 @@ pub fn compare(first: &Report, second: &Report, turned: bool) -> Comparison {
     }
     older.fill_namespaces(&newer);
     newer.fill_namespaces(&older);
-    (comparison.differences, comparison.unseen) = objects::differences(&older, &newer);
     comparison.story = story::chapters(&older, &newer);
+    (comparison.differences, comparison.unseen) = objects::differences(&older, &newer, &comparison.story);
     (comparison.trend, comparison.headline) = headline(&comparison);
     comparison
 }
@@ -46,7 +46,7 @@ fn headline(it: &Comparison) -> (Trend, Phrase) {
     if let Some(first) = it.story.first() {
         return (first.trend, words::labelled(first.fate.label(), &first.headline));
     }
-    match it.differences.first() {
+    match it.differences.iter().min_by_key(|difference| difference.trend) {
         Some(first) if first.trend != Trend::Neutral => (first.trend, words::labelled(first.trend.label(), &first.phrase())),
         Some(_) => (Trend::Neutral, phrase!("Nothing is better or worse", "没有好转，也没有变差")),
         None if it.unseen.is_empty() => (Trend::Neutral, phrase!("Nothing has changed", "没有任何变化")),

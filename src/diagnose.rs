@@ -56,9 +56,11 @@ mod judge;
 pub mod kubectl_errors;
 mod link;
 pub(crate) mod marks;
+pub(crate) mod matcher;
 mod merge;
 pub(crate) mod moments;
 pub(crate) mod namespace_filter;
+pub mod outcome;
 mod phase;
 pub mod pod_placement;
 mod prelude;
@@ -78,8 +80,6 @@ mod trace;
 pub mod unexplained;
 pub mod verdict;
 pub(crate) mod wording;
-
-pub(crate) use self::read::node_trouble::{Trouble, node_trouble};
 
 // The stages see the list of rules, never a single rule.
 use self::rules::RULES;

@@ -13,12 +13,14 @@ mod selection;
 mod source_report;
 mod stop;
 mod text;
+mod unjudged;
 pub(crate) mod unread;
 mod walk;
 #[cfg(not(target_arch = "wasm32"))]
 mod workers;
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::io::Read;
 use std::ops::ControlFlow;
 
@@ -36,6 +38,7 @@ use crate::ingest::window::Window;
 use crate::model::build::Builder;
 use crate::model::build::budget::{Amounts, Resource};
 use crate::model::cluster::Cluster;
+use crate::model::unjudged::UnjudgedKind;
 use crate::parse::correction::Correction;
 use crate::redact::hit::{Found, Tally, tally};
 use crate::redact::literals::Literals;
@@ -67,6 +70,13 @@ pub struct Session {
     inherited_notices: Vec<Phrase>,
     /// The notice of the last read about outputs that were not collected.
     gap_notice: Option<Phrase>,
+    /// Whether the session that this one is a copy of had a file that was not read.
+    has_inherited_file: bool,
+    /// The same for the last analysis of this one.
+    has_unread_file: bool,
+    /// Of the folders and archives in the last read: those that hold a repository, and those in which a document was skipped.
+    repositories: BTreeSet<String>,
+    folders_with_documents: BTreeSet<String>,
     /// Replaces the default limit for memory, in bytes.
     pub(crate) max_memory: Option<usize>,
     /// The estimated size of what was read, in bytes.
@@ -169,6 +179,7 @@ impl Session {
         self.inputs.clear();
         self.corrections.clear();
         self.inherited_notices.clear();
+        self.has_inherited_file = false;
         self.sources.clear();
     }
 
@@ -187,6 +198,13 @@ impl Session {
         for cluster in clusters.iter().flat_map(Cluster::states) {
             self.number_masks(cluster);
         }
+        for cluster in &mut clusters {
+            cluster.provenance.unjudged = self.unjudged(&sources, cluster);
+            for state in &mut cluster.provenance.earlier {
+                state.cluster.provenance.unjudged.clone_from(&cluster.provenance.unjudged);
+            }
+        }
+        self.has_unread_file = clusters.iter().flat_map(|cluster| &cluster.provenance.unjudged).any(|it| it.kind == UnjudgedKind::File);
         let diagnose = self.diagnoser(&sources);
         let has_roots = clusters.iter().any(|cluster| cluster.provenance.is_kustomization);
         if has_roots && unrendered.is_empty() {
@@ -197,12 +215,6 @@ impl Session {
         let mut judged = Vec::new();
         for mut cluster in clusters {
             cluster.provenance.unread_lines = unread_lines;
-            if !cluster.provenance.earlier.is_empty() {
-                cluster.provenance.doubtful_outputs = self.doubtful_outputs(&sources);
-                for state in &mut cluster.provenance.earlier {
-                    state.cluster.provenance.doubtful_outputs.clone_from(&cluster.provenance.doubtful_outputs);
-                }
-            }
             cluster.provenance.pods_of_sender = pods_of_sender;
             if !cluster.provenance.is_kustomization {
                 cluster.provenance.unrendered.clone_from(&unrendered);
@@ -287,6 +299,8 @@ impl Session {
         reading.notices.extend(of_gaps.map(|notice| (last, notice)));
         reading.builder.is_partial = !reading.notices.is_empty();
         reading.notices.extend(stop::fold_notice(reading.folded_events).map(|notice| (last, notice)));
+        self.repositories = reading.selection.projects().map(str::to_owned).collect();
+        self.folders_with_documents = reading.folders_with_documents().map(str::to_owned).collect();
         reading.add_notices();
         self.used_memory = self.max_memory().saturating_sub(reading.left.of(Resource::Memory));
         (self.sources, self.stopped_at) = (reading.sources, reading.stopped_at);

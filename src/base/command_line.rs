@@ -3,6 +3,7 @@
 //! `sudo k3s kubectl -nshop get po -lapp=web` and `k get po --selector app=web --namespace=shop` have the same verb, operands and options.
 
 pub(crate) mod clients;
+pub(crate) mod effects;
 pub(crate) mod options;
 pub(crate) mod switch;
 
@@ -115,6 +116,11 @@ impl CommandLine {
     /// Whether it is kubectl with a verb that prints objects, logs or metrics.
     pub(crate) fn is_read(&self) -> bool {
         self.is_kubectl() && matches!(self.verb.as_str(), "get" | "describe" | "events" | "top" | "logs")
+    }
+
+    /// The program whose output is shown, also if `kubectl exec` ran it.
+    pub(crate) fn inner_program(&self) -> &str {
+        self.passed_on.first().filter(|_| self.is_kubectl()).map_or(&self.program, |word| program(word))
     }
 
     pub(crate) fn is_dry_run(&self) -> bool {

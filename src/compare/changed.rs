@@ -32,6 +32,7 @@ pub(super) fn changed(old: AnyObject<'_>, new: AnyObject<'_>) -> Option<Differen
     (!changes.is_empty()).then(|| Difference {
         fate: ObjectChange::Changed,
         trend,
+        is_of_spec: matches!((old, new), (AnyObject::Other(old), AnyObject::Other(new)) if has_other_spec(old, new, &changes)),
         name: words::name(&id.kind, id.namespace.as_deref(), &id.name),
         objects: vec![id.clone()],
         what,
@@ -161,16 +162,44 @@ fn other(old: &Other, new: &Other) -> Vec<Change> {
             && !field.starts_with("Annotations")
             && (!addresses || empty(&change.from.value) != empty(&change.to.value))
     };
-    let mut changes: Vec<Change> = object_changes(old, new).into_iter().filter(is_relevant).collect();
-    changes.order_by_key(|it| !["summary.ready", "status.phase"].iter().any(|path| is_name_of(&it.field, path)));
+    let mut changes: Vec<Change> = object_changes(old, new).into_iter().chain(list_changes(old, new)).filter(is_relevant).collect();
+    changes.order_by_key(|it| (!is_declared(it), !["summary.ready", "status.phase"].iter().any(|path| is_name_of(&it.field, path))));
     changes
+}
+
+/// The changed fields in the lists of a spec, such as `spec.ports.0.targetPort`. Items with different names are not compared.
+fn list_changes(old: &Other, new: &Other) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for (path, to) in new.fields.iter().filter(|(path, _)| path.starts_with("spec.")) {
+        let Some(from) = old.fields.get(path).filter(|from| from.value != to.value) else { continue };
+        let prefixes = path.match_indices('.').filter_map(|(at, _)| path.get(..at)).chain([path.as_str()]);
+        let items: Vec<&str> =
+            prefixes.filter(|prefix| prefix.rsplit('.').next().is_some_and(|last| last.parse::<usize>().is_ok())).collect();
+        let is_same_item = |item: &&str| old.text_at(&format!("{item}.name")) == new.text_at(&format!("{item}.name"));
+        if !items.is_empty() && items.iter().all(is_same_item) {
+            changes.push(Change { object: new.id.clone(), field: path.clone(), from: from.clone(), to: to.clone() });
+        }
+    }
+    changes
+}
+
+fn is_declared(change: &Change) -> bool {
+    change.field.starts_with("spec.")
+}
+
+/// Controllers write the specs of the excepted kinds themselves.
+fn has_other_spec(old: &Other, new: &Other, changes: &[Change]) -> bool {
+    let is_scaled = old.replicas().zip(new.replicas()).is_some_and(|(was, is)| was.wanted != is.wanted);
+    !matches!(new.id.kind, Kind::ReplicaSet | Kind::Job | Kind::Lease) && (is_scaled || changes.iter().any(is_declared))
 }
 
 /// By its missing replicas, else by its STATUS.
 fn trend_of_other(old: &Other, new: &Other) -> Trend {
     let lacks = |object: &Other| object.replicas().map(|it| it.wanted.saturating_sub(it.ready));
     if let Some((was, is)) = lacks(old).zip(lacks(new)) {
-        return trend(is, was);
+        // Scaling down removes the missing replicas without repairing any.
+        let ready = |object: &Other| object.replicas().map(|it| it.ready);
+        return if is < was && ready(new) <= ready(old) { Trend::Neutral } else { trend(is, was) };
     }
     let grade = |it: &Other| {
         let word = it.at("status.phase")?;

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::diagnose::finding::{Evidence, Severity};
+use crate::diagnose::outcome::Outcome;
 use crate::model::object_ref::ObjectRef;
 use crate::text;
 
@@ -23,7 +24,7 @@ pub struct Comparison {
     pub headline: Phrase,
     /// The incidents, the most severe first.
     pub story: Vec<Chapter>,
-    /// The changed objects: first those that are worse, then those that are better.
+    /// The changed objects: first those with another spec, then those that are worse, then those that are better.
     pub differences: Vec<Difference>,
     /// What only one of the texts could have shown.
     pub unseen: Vec<OnlyInOne>,
@@ -79,7 +80,7 @@ impl Trend {
 /// How an incident changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chapter {
-    pub fate: Turn,
+    pub fate: Outcome,
     pub trend: Trend,
     /// The highest severity of the incident, before and after.
     pub severity: Severity,
@@ -89,44 +90,10 @@ pub struct Chapter {
     pub points: Vec<Point>,
 }
 
-/// How an incident or a finding changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Turn {
-    /// It is new.
-    New,
-    /// It is more severe or has more effects.
-    Grown,
-    /// It is less severe or has fewer effects.
-    Eased,
-    /// It is over.
-    Over,
-    /// It is unchanged.
-    Still,
-    /// The older text could not have shown it.
-    FirstShown,
-    /// The newer text cannot show it.
-    NotShown,
-}
-
-impl Turn {
-    /// The display label.
-    pub const fn label(self) -> Text {
-        match self {
-            Self::New => text!("New", "新出现"),
-            Self::Grown => text!("Worse", "更严重"),
-            Self::Eased => text!("Better, but not resolved", "好转，但尚未解决"),
-            Self::Over => text!("Better", "好转"),
-            Self::Still => text!("Unchanged", "没有变化"),
-            Self::FirstShown => text!("Not shown before", "之前未能显示"),
-            Self::NotShown => text!("Not shown now", "现在未能显示"),
-        }
-    }
-}
-
 /// How a finding changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
-    pub fate: Turn,
+    pub fate: Outcome,
     /// A description of the change.
     pub what: Phrase,
     /// The objects of the finding.
@@ -142,6 +109,8 @@ pub struct Point {
 pub struct Difference {
     pub fate: ObjectChange,
     pub trend: Trend,
+    /// Whether someone has changed what the object declares.
+    pub is_of_spec: bool,
     /// The name of the object or workload.
     pub name: String,
     /// The objects: those of the newer text, then those that only the older has.

@@ -4,7 +4,8 @@ use crate::base::command_line::clients::begins_with_client;
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
-use crate::diagnose::follow_up::{Answer, Outcome, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of};
+use crate::diagnose::follow_up::{Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of};
+use crate::diagnose::outcome::Outcome;
 use crate::diagnose::read_back::is_read;
 use crate::model::failed_read::FailedRead;
 use crate::phrase;
@@ -33,7 +34,7 @@ impl Conversation {
                 if !answers.first().is_some_and(|first| {
                     matches!(
                         first.outcome,
-                        Outcome::Explained | Outcome::Over | Outcome::Found | Outcome::Refuted | Outcome::Seen | Outcome::Unseen
+                        Outcome::Explained | Outcome::Resolved | Outcome::New | Outcome::Refuted | Outcome::Seen | Outcome::Unseen
                     )
                 }) {
                     let line = first_output(&report.sources, self.texts.len());

@@ -1,11 +1,12 @@
 //! Pairs the objects of two texts and finds the changes. Pods have new names after a rollout, so they are paired by workload.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::compare::changed::{changed, field, images, lines};
+use crate::compare::comparison::Chapter;
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
 use crate::compare::side::{AnyObject, FamilyKey, Side};
 use crate::compare::words;
@@ -23,9 +24,9 @@ struct Unmatched<'a> {
     kept: usize,
 }
 
-/// The changed objects, the worse first, and those that only one text could show.
-pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference>, Vec<OnlyInOne>) {
-    let mut found = Vec::new();
+/// The changed objects, those with another spec first, and those that only one text could show.
+pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>, story: &[Chapter]) -> (Vec<Difference>, Vec<OnlyInOne>) {
+    let mut found: Vec<Difference> = Vec::new();
     let mut unseen: BTreeMap<(bool, &Kind), (usize, Option<&str>)> = BTreeMap::new();
     for (key, mut rest) in unmatched_by_family(older, newer, &mut found) {
         let (kind, namespace) = (key.0, key.1.namespace());
@@ -41,8 +42,16 @@ pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference
             found.extend(added_or_removed(older, newer, &key, &rest));
         }
     }
+    // Beside a new incident, replaced pods and a lower count of missing replicas are no good news.
+    let worse = story.iter().filter(|chapter| chapter.trend == Trend::Worse).flat_map(|chapter| &chapter.points);
+    let troubled: BTreeSet<&str> = worse.flat_map(|point| &point.objects).filter_map(ObjectRef::home).collect();
+    for difference in found.iter_mut().filter(|difference| difference.trend == Trend::Better) {
+        if difference.objects.iter().filter_map(ObjectRef::home).any(|namespace| troubled.contains(namespace)) {
+            difference.trend = Trend::Neutral;
+        }
+    }
     found.order_by(|a: &Difference, b: &Difference| {
-        let key = |it: &Difference| (it.trend, weight(it));
+        let key = |it: &Difference| (!it.is_of_spec, it.trend, weight(it));
         key(a).cmp(&key(b)).then_with(|| a.objects.cmp(&b.objects))
     });
     let unseen =
@@ -113,6 +122,7 @@ fn added_or_removed(older: &Side<'_>, newer: &Side<'_>, (kind, family): &FamilyK
     Some(Difference {
         fate,
         trend: trend(older, newer, fate, rest),
+        is_of_spec: false,
         name: words::name(kind, family.namespace(), single.map_or(family.name(), |it| it.id().name.as_str())),
         objects: rest.new.iter().chain(&rest.old).map(|it| it.id().clone()).collect(),
         what: words::added_or_removed(kind, fate, (rest.old.len(), rest.new.len(), rest.kept), &changes),
@@ -144,7 +154,9 @@ fn trend(older: &Side<'_>, newer: &Side<'_>, fate: ObjectChange, rest: &Unmatche
     };
     let count_unhealthy =
         |objects: &[AnyObject<'_>]| objects.iter().filter(|it| it.is_well() == Some(false) && !words::is_finished_pod(**it)).count();
+    let has_failed_run = rest.new.iter().any(|it| matches!(it, AnyObject::Pod(pod) if pod.has_finished() && pod.is_well() == Some(false)));
     match fate {
+        _ if has_failed_run => Trend::Worse,
         ObjectChange::Appeared if count_unhealthy(&rest.new) > 0 => Trend::Worse,
         ObjectChange::Appeared if missed(older, &rest.new) => Trend::Better,
         ObjectChange::Vanished if missed(newer, &rest.old) => Trend::Worse,

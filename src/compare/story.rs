@@ -5,13 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
-use crate::compare::comparison::{Chapter, Point, Trend, Turn};
+use crate::compare::comparison::{Chapter, Point, Trend};
 use crate::compare::side::Side;
 use crate::compare::troubles::Troubles;
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::Incident;
-use crate::diagnose::recovery::decision::{Case, decide_alone};
+use crate::diagnose::outcome::Outcome;
+use crate::diagnose::recovery::decision::decide_alone;
 use crate::diagnose::recovery::proof::NewerOutputs;
 
 /// How many objects the headline of a resolved incident names.
@@ -28,7 +29,7 @@ struct Both<'a> {
     incident_of: BTreeMap<usize, usize>,
 }
 
-/// The chapters, the most severe first, then the worse.
+/// The chapters: those that are worse first, then by severity.
 pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
     let mut incident_of = BTreeMap::new();
     for (index, incident) in newer.diagnosis.incidents.iter().enumerate() {
@@ -52,7 +53,7 @@ pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
     for incident in &newer.diagnosis.incidents {
         chapters.extend(both.began(incident, &covered));
     }
-    chapters.order_by_key(|it| (Reverse(it.severity), it.fate));
+    chapters.order_by_key(|it| (it.trend != Trend::Worse, Reverse(it.severity), it.fate));
     chapters
 }
 
@@ -85,20 +86,22 @@ impl<'a> Both<'a> {
             }
         }
         let root = points.first()?.fate;
-        let any = |fates: &[Turn]| points.iter().any(|it| fates.contains(&it.fate));
-        let left = any(&[Turn::Still, Turn::Grown, Turn::Eased]);
+        let any = |fates: &[Outcome]| points.iter().any(|it| fates.contains(&it.fate));
+        let left = any(&[Outcome::Unchanged, Outcome::Worse, Outcome::Eased]);
         let fate = match root {
-            Turn::NotShown if !left && !any(&[Turn::New]) => Turn::NotShown,
-            _ if any(&[Turn::New, Turn::Grown]) => Turn::Grown,
-            _ if !left => Turn::Over,
-            _ if any(&[Turn::Over, Turn::Eased]) => Turn::Eased,
-            _ => Turn::Still,
+            Outcome::NotShown if !left && !any(&[Outcome::New]) => Outcome::NotShown,
+            _ if any(&[Outcome::New, Outcome::Worse]) => Outcome::Worse,
+            Outcome::Gone if !left => Outcome::Gone,
+            _ if !left => Outcome::Resolved,
+            _ if any(&[Outcome::Resolved, Outcome::Eased]) => Outcome::Eased,
+            _ => Outcome::Unchanged,
         };
         let now = joined.map_or(&incident.headline, |it| &it.headline);
         let headline = match fate {
-            Turn::Over if recoveries.is_empty() => points.first()?.what.clone(),
-            Turn::Over => sentence(&recoveries),
-            Turn::Eased if root == Turn::Over => words::still_after(&points.first()?.what, now),
+            Outcome::Gone => incident.headline.clone(),
+            Outcome::Resolved if recoveries.is_empty() => points.first()?.what.clone(),
+            Outcome::Resolved => sentence(&recoveries),
+            Outcome::Eased if root == Outcome::Resolved => words::still_after(&points.first()?.what, now),
             _ => now.clone(),
         };
         let severity = joined.map_or(incident.severity, |it| it.severity.max(incident.severity));
@@ -125,17 +128,18 @@ impl<'a> Both<'a> {
             matched.insert(at);
             let now = self.newer.diagnosis.findings.get(at)?;
             let fate = match now.severity.cmp(&finding.severity) {
-                Ordering::Greater => Turn::Grown,
-                Ordering::Less => Turn::Eased,
-                Ordering::Equal => Turn::Still,
+                Ordering::Greater => Outcome::Worse,
+                Ordering::Less => Outcome::Eased,
+                Ordering::Equal => Outcome::Unchanged,
             };
             return Some((Point { fate, what: now.title.clone(), objects, before, after: now.evidence.iter().next().cloned() }, false));
         }
-        if !self.is_over(finding) {
+        let fate = self.fate_of_missing(finding);
+        if fate == Outcome::NotShown {
             let check = finding.check().last().map(|step| step.command.as_str());
             let command = check.or_else(|| self.older.block(before.as_ref()?.span)?.command.as_deref());
             let what = words::not_shown(finding, command);
-            return Some((Point { fate: Turn::NotShown, what, objects, before, after: None }, false));
+            return Some((Point { fate: Outcome::NotShown, what, objects, before, after: None }, false));
         }
         let (was, is) = (self.was.matching_object(&finding.subject, self.older), self.is.matching_object(&finding.subject, self.older));
         // The line of the object itself is clearer than other evidence.
@@ -143,14 +147,15 @@ impl<'a> Both<'a> {
         let after = finding.objects().find_map(|object| self.is.line(object, self.older)).or_else(|| self.newer.answer());
         let recovery = words::why_resolved(finding, was, is);
         let named = recovery.is_some();
-        Some((Point { fate: Turn::Over, what: recovery.unwrap_or_else(|| words::resolved(finding)), objects, before, after }, named))
+        Some((Point { fate, what: recovery.unwrap_or_else(|| words::resolved(finding)), objects, before, after }, named))
     }
 
-    /// Whether the newer text, which lacks a finding, shows that it is over.
-    fn is_over(&self, finding: &'a Finding) -> bool {
+    /// What became of a finding that the newer text lacks.
+    fn fate_of_missing(&self, finding: &'a Finding) -> Outcome {
         match decide_alone(finding, &self.later) {
-            Case::Untestable => self.is.could_show(finding, self.older),
-            case => case.state().is_some(),
+            Some(outcome @ (Outcome::Resolved | Outcome::Gone)) => outcome,
+            None if self.is.could_show(finding, self.older) => Outcome::Resolved,
+            _ => Outcome::NotShown,
         }
     }
 
@@ -158,7 +163,7 @@ impl<'a> Both<'a> {
         let could = self.was.could_show(finding, self.newer);
         let before = self.was.line(&finding.subject, self.newer).filter(|_| could);
         Point {
-            fate: if could { Turn::New } else { Turn::FirstShown },
+            fate: if could { Outcome::New } else { Outcome::FirstShown },
             what: finding.title.clone(),
             objects: finding.objects().cloned().collect(),
             before,
@@ -167,11 +172,11 @@ impl<'a> Both<'a> {
     }
 }
 
-fn trend(fate: Turn) -> Trend {
+fn trend(fate: Outcome) -> Trend {
     match fate {
-        Turn::New | Turn::Grown => Trend::Worse,
-        Turn::Eased | Turn::Over => Trend::Better,
-        Turn::Still | Turn::FirstShown | Turn::NotShown => Trend::Neutral,
+        Outcome::New | Outcome::Worse => Trend::Worse,
+        Outcome::Eased | Outcome::Resolved => Trend::Better,
+        _ => Trend::Neutral,
     }
 }
 

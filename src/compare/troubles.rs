@@ -1,66 +1,38 @@
-//! Matches the findings of two texts, and checks whether a text could have shown a finding that it lacks.
-
-use std::collections::BTreeMap;
+//! The findings of one of two texts, and whether that text could have shown a finding that it lacks.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::compare::side::{AnyObject, FamilyKey, Side};
+use crate::compare::side::{AnyObject, Side};
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding, Severity};
+use crate::diagnose::matcher::Matcher;
 use crate::model::object_ref::ObjectRef;
 use crate::report::BlockReport;
 
-/// The findings of a text, by rule and object.
 pub(super) struct Troubles<'a> {
     side: &'a Side<'a>,
-    by_rule: BTreeMap<(&'a str, FamilyKey<'a>), Alike<'a>>,
-    /// Warnings and critical findings by subject.
-    by_object: BTreeMap<FamilyKey<'a>, usize>,
-}
-
-/// The findings of one rule about one family, such as the thousands of Jobs of a `CronJob`.
-struct Alike<'a> {
-    first: usize,
-    by_title: BTreeMap<(Severity, &'a Phrase), usize>,
+    matcher: Matcher<'a>,
 }
 
 impl<'a> Troubles<'a> {
     pub fn new(side: &'a Side<'a>) -> Self {
-        let mut index = Self { side, by_rule: BTreeMap::new(), by_object: BTreeMap::new() };
-        for (at, finding) in side.diagnosis.findings.iter().enumerate() {
-            for object in finding.objects() {
-                let key = (finding.rule.as_str(), side.family_key(object));
-                let alike = index.by_rule.entry(key).or_insert(Alike { first: at, by_title: BTreeMap::new() });
-                alike.by_title.entry((finding.severity, &finding.title)).or_insert(at);
-            }
-            if finding.severity >= Severity::Warning {
-                index.by_object.entry(side.family_key(&finding.subject)).or_insert(at);
-            }
-        }
-        index
+        Self { side, matcher: Matcher::of_findings(&side.diagnosis.findings, |id| side.family_key(id).1) }
     }
 
     /// The index of the finding in this text that matches `finding` from the other side, `of`.
     pub fn counterpart(&self, finding: &'a Finding, of: &Side<'a>) -> Option<usize> {
-        let mut first = None;
-        for object in finding.objects() {
-            let Some(alike) = self.by_rule.get(&(finding.rule.as_str(), of.family_key(object))) else { continue };
-            // A rule may have several findings about an object.
-            if let Some(at) = alike.by_title.get(&(finding.severity, &finding.title)) {
-                return Some(*at);
-            }
-            first = first.or(Some(alike.first));
-        }
-        first
+        self.matcher.counterpart(&self.side.diagnosis.findings, finding, |id| of.family_key(id).1)
     }
 
-    /// A different finding about the same object, which the other side's findings, `known`, do not include.
+    /// A different alarm about the same workload, which the other side's findings, `known`, do not include.
     pub fn closer(&self, finding: &'a Finding, of: &Side<'a>, known: &Self) -> Option<usize> {
         if finding.subject.kind == Kind::Cluster {
             return None;
         }
-        let at = *self.by_object.get(&of.family_key(&finding.subject))?;
-        self.side.diagnosis.findings.get(at).filter(|it| known.counterpart(it, self.side).is_none()).map(|_| at)
+        let (findings, workload) = (&self.side.diagnosis.findings, of.family_key(&finding.subject).1);
+        let is_own_alarm = |own: &'a Finding| own.severity >= Severity::Warning && self.side.family_key(&own.subject).1.is_same(workload);
+        let at = self.matcher.about(workload).find(|at| findings.get(*at).is_some_and(is_own_alarm))?;
+        findings.get(at).filter(|it| known.counterpart(it, self.side).is_none()).map(|_| at)
     }
 
     /// Whether this text could show a finding of the other one: it has the kind of output that proved it there.

@@ -44,21 +44,17 @@ pub(crate) struct Completer<'a> {
     names: &'a [String],
     cluster: &'a Cluster,
     namespace: Option<String>,
-    /// False if a command may now go to another cluster.
-    may_change: bool,
 }
 
 impl<'a> Completer<'a> {
     pub(crate) fn new(cluster: &'a Cluster, names: &'a [String], finding: &Finding) -> Self {
-        let may_change = !finding.evidence.iter().any(|line| cluster.provenance.may_be_of_other_cluster(line.span));
-        Self { names, cluster, namespace: finding.subject.namespace.clone(), may_change }
+        Self { names, cluster, namespace: finding.subject.namespace.clone() }
     }
 
     pub(crate) fn steps(&self, suggestions: &[Suggestion]) -> Vec<Step> {
         let mut steps = Vec::new();
         for suggestion in suggestions.iter().filter(|suggestion| !is_managed(&suggestion.place)) {
-            let step = suggestion.fitted(self.cluster, self.namespace.as_deref());
-            steps.extend(step.filter(|step| self.may_change || step.safe || step.place != Place::Kubectl));
+            steps.extend(suggestion.fitted(self.cluster, self.namespace.as_deref()));
         }
         steps
     }
@@ -98,7 +94,7 @@ impl<'a> Completer<'a> {
     fn command(&self, command: Command) -> FixCommand {
         let command = command.for_node(self.cluster, None).with_events();
         let makes_changes = command.is_mutating();
-        let is_safe = command.is_safe_to_suggest() && (self.may_change || !makes_changes);
+        let is_safe = command.is_safe_to_suggest();
         let command = if is_safe { command.for_user(self.cluster, self.namespace.as_deref()) } else { command };
         FixCommand { command, makes_changes, is_withdrawn: !is_safe }
     }
@@ -139,7 +135,9 @@ mod tests {
     use crate::diagnose::fix::FixLine;
 
     fn fix(wording: &Wording) -> Fix {
-        Completer { namespace: None, may_change: true, names: &[], cluster: &Cluster::default() }.fix(wording)
+        let mut cluster = Cluster::default();
+        cluster.provenance.client.knows_cluster = true;
+        Completer { namespace: None, names: &[], cluster: &cluster }.fix(wording)
     }
 
     fn advice(text: &str) -> Wording {

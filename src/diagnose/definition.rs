@@ -5,6 +5,7 @@ use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::Suggestion;
 use crate::diagnose::depth::Depth;
+use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::phase::Phase;
 use crate::diagnose::read::Input;
 use crate::diagnose::wording::Wording;
@@ -35,6 +36,8 @@ pub struct Rule {
     pub(crate) check: fn(&Input<'_>) -> Vec<Candidate>,
     /// Candidates that are needed only as the cause of the others. It runs after all checks, and what explains nothing becomes a note.
     pub(crate) for_effects: Option<CauseSearch>,
+    /// Set if its notes rule out the all-clear.
+    pub(crate) limit: Option<Limit>,
     /// Whether it is about hardening, not about faults.
     pub(crate) posture: bool,
     /// Whether it only passes on what an object reports, so that an entry for those words explains them better.
@@ -62,6 +65,7 @@ impl Rule {
         is_entry: false,
         check: |_| Vec::new(),
         for_effects: None,
+        limit: None,
         posture: false,
         relays: false,
         restates: &[],
@@ -128,7 +132,7 @@ mod tests {
     #[test]
     fn declared_links_are_few_and_name_a_rule_or_an_entry() {
         let effects: Vec<&str> = RULES.iter().flat_map(|rule| rule.explains).map(|link| link.effect).collect();
-        assert!(effects.len() <= 103, "{} links; can a phase or a need replace some?", effects.len());
+        assert!(effects.len() <= 104, "{} links; can a phase or a need replace some?", effects.len());
         for effect in effects {
             assert!(entry(effect).is_some() || RULES.iter().any(|rule| rule.id == effect), "nothing is called {effect}");
         }

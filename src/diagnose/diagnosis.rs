@@ -51,6 +51,12 @@ pub struct Diagnosis {
     /// The latest change to a workload, if it is recent and there is no incident.
     #[serde(default)]
     pub last_change: Option<Phrase>,
+    /// The first lines of the output that the headline cannot judge. They can hold anything, so they must not be shared.
+    #[serde(default)]
+    pub unjudged: Vec<Evidence>,
+    /// The commands that would show that the first unexplained error is over.
+    #[serde(default)]
+    pub check: Vec<Step>,
 }
 
 /// A message that no longer describes a fault.
@@ -80,8 +86,10 @@ pub enum Limit {
     NotCollected,
     /// An object has more fields than are checked.
     TooLarge,
-    /// A pod, node or workload is not known to be healthy, or a Warning event is not known to be over.
+    /// A pod is still starting, or a note or a Warning event is not known to be over.
     Unsettled,
+    /// A part of the input could not be judged, an object is not known to be healthy, or a repair is not confirmed.
+    Unjudged,
     /// A ready application keeps logging an error.
     ErrorsContinue,
     /// The findings in other namespaces are hidden.
@@ -98,6 +106,11 @@ pub struct Gap {
 }
 
 impl Diagnosis {
+    /// Whether the headline is a doubt about an object, a note or a part of the input.
+    pub(crate) const fn is_in_doubt(&self) -> bool {
+        matches!(self.limit, Some(Limit::Unsettled | Limit::Unjudged))
+    }
+
     /// The findings in no incident: first those about hardening, then the others.
     pub fn of_no_incident(&self) -> (Vec<usize>, Vec<usize>) {
         let in_incidents: BTreeSet<_> = self.incidents.iter().flat_map(Incident::findings).collect();

@@ -2,7 +2,7 @@
 
 mod index;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -13,6 +13,7 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity, Step};
 use crate::diagnose::follow_up::index::Index;
 use crate::diagnose::incident::Incident;
+use crate::diagnose::outcome::Outcome;
 use crate::diagnose::recovery::State;
 use crate::diagnose::verdict::Verdict;
 use crate::model::cluster::Cluster;
@@ -24,35 +25,6 @@ use crate::phrase;
 
 /// How many objects of an earlier finding are looked up in the new findings.
 const MAX_COMPARED_OBJECTS: usize = 16;
-
-/// The outcome for an earlier finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Outcome {
-    /// A line now proves it.
-    Confirmed,
-    /// A deeper cause has been found.
-    Explained,
-    /// The newer output contradicts it.
-    Refuted,
-    /// The newer output shows that what failed works again.
-    Over,
-    /// A fault that only the newer output shows.
-    Found,
-    /// The user confirmed the cause in an output that Porthole cannot evaluate.
-    Seen,
-    /// The user found nothing wrong in that output.
-    Unseen,
-    /// The output changes the fix, or rules out some of the possible causes.
-    Narrowed,
-    /// A suggested command has printed nothing that changes the answer.
-    Checked,
-    /// The output shows a change to the incident's objects, but does not prove the repair.
-    Unconfirmed,
-    /// The output answers a part of the check.
-    PartlyChecked,
-    /// The headline or the verdict is different in another way.
-    Changed,
-}
 
 /// An earlier finding and its outcome, with the evidence for both.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -89,11 +61,10 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
         let proof = note.evidence.iter().take(incident.proofs.len()).find(|line| new(&line.span));
         past.extend(incident.members.iter().map(|(rule, subject, is_over)| ((rule, WorkloadId::of(subject)), proof.filter(|_| *is_over))));
     }
-    let open: BTreeSet<_> = after.findings.iter().map(|finding| (&finding.rule, WorkloadId::of(&finding.subject))).collect();
     let mut answers = Vec::new();
     for (at, was) in alarms {
         let key = (&was.rule, WorkloadId::of(&was.subject));
-        answers.extend(match past.get(&key).filter(|_| !open.contains(&key)) {
+        answers.extend(match past.get(&key).filter(|_| !later.contains(was)) {
             Some(proof) => proof.and_then(|line| recovered(&was.title, was, line)),
             None => answer(at, &earlier, cluster, &later, &new),
         });
@@ -120,9 +91,9 @@ pub(crate) fn change_of_answer(before: &Diagnosis, after: &Diagnosis, line: Evid
         }
         _ if was == now => return None,
         (_, Some(new)) if state(new) == Some(State::Unconfirmed) => Outcome::Unconfirmed,
-        (_, Some(new)) if state(new) == Some(State::Resolved) => Outcome::Over,
+        (_, Some(new)) if state(new) == Some(State::Resolved) => Outcome::Resolved,
         (Some(old), Some(new)) if has_cause && is_same_workload(old, new) && state(old).is_none() => Outcome::Explained,
-        _ if before.incidents.is_empty() && !after.incidents.is_empty() => Outcome::Found,
+        _ if before.incidents.is_empty() && !after.incidents.is_empty() => Outcome::New,
         _ => Outcome::Changed,
     };
     Some(Answer { outcome, now: Some(now).filter(|now| *now != was), was, before: line.clone(), after: line })
@@ -142,7 +113,7 @@ fn is_same_workload(one: &Finding, other: &Finding) -> bool {
 
 fn recovered(title: &Phrase, was: &Finding, proof: &Evidence) -> Option<Answer> {
     Some(Answer {
-        outcome: Outcome::Over,
+        outcome: Outcome::Resolved,
         was: title.clone(),
         now: None,
         before: was.evidence.iter().next()?.clone(),
@@ -176,7 +147,7 @@ pub(crate) fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: 
     let remaining = after.incidents.iter().find(same)?;
     let fix = &after.findings.get(remaining.root)?.fix;
     let is_narrowed = *fix != was.fix || remaining.alternatives.len() < incident.alternatives.len();
-    let (outcome, now) = if is_narrowed { (Outcome::Narrowed, Some(fix.clone())) } else { (Outcome::Checked, None) };
+    let (outcome, now) = if is_narrowed { (Outcome::Narrowed, Some(fix.clone())) } else { (Outcome::Unchanged, None) };
     Some(Answer { outcome, was: was.title.clone(), now, before: line.clone(), after: line })
 }
 
@@ -199,7 +170,7 @@ fn found(before: &Index<'_>, after: &Diagnosis, new: &dyn Fn(&Span) -> bool) -> 
     let roots = after.incidents.iter().filter_map(|it| after.findings.get(it.root));
     let mut fresh = roots.filter(|it| !before.contains(it));
     let (it, line) = fresh.find_map(|it| Some((it, it.evidence.iter().next().filter(|line| new(&line.span))?)))?;
-    Some(Answer { outcome: Outcome::Found, was: it.title.clone(), now: None, before: line.clone(), after: line.clone() })
+    Some(Answer { outcome: Outcome::New, was: it.title.clone(), now: None, before: line.clone(), after: line.clone() })
 }
 
 fn answer(was_at: usize, before: &Index<'_>, cluster: &Cluster, after: &Index<'_>, new: &dyn Fn(&Span) -> bool) -> Option<Answer> {
@@ -210,7 +181,7 @@ fn answer(was_at: usize, before: &Index<'_>, cluster: &Cluster, after: &Index<'_
     };
     let fresh = |finding: &Finding| finding.evidence.iter().find(|it| new(&it.span)).cloned();
     let same = |it: &Finding| it.rule == was.rule && (it.subject == was.subject || it.also.contains(&was.subject));
-    if let Some((at, now)) = after.about(&was.subject).find(|(_, it)| it.rule == was.rule) {
+    if let Some((at, now)) = after.counterpart(was) {
         if strength(was) < strength(now) && now.confidence > Confidence::Possible {
             return make_answer(Outcome::Confirmed, (now.title != was.title).then(|| now.title.clone()), fresh(now)?);
         }
@@ -235,11 +206,12 @@ fn answer(was_at: usize, before: &Index<'_>, cluster: &Cluster, after: &Index<'_
         return make_answer(Outcome::Confirmed, None, reason.clone());
     }
     let health: Vec<Health> = was.objects().map(|id| health_now(cluster, id)).collect();
-    let alarms = |id: &ObjectRef| after.about(id).filter(|(_, it)| it.severity >= Severity::Warning);
-    let about = |id: &ObjectRef| alarms(id).take_while(|_| id.kind != Kind::Cluster).find(|(_, it)| !before.contains(it));
-    let about_cluster = || alarms(&was.subject).find(|(_, it)| it.subject == was.subject && !before.contains(it));
+    let alarms = |id| after.about(id).filter(|(_, it)| it.severity >= Severity::Warning);
+    let is_new = |(_, it): &(usize, &Finding)| !before.contains(it);
+    let about_objects = was.objects().take(MAX_COMPARED_OBJECTS).filter(|id| id.kind != Kind::Cluster).flat_map(alarms);
+    let about_cluster = alarms(&was.subject).filter(|(_, it)| it.subject == was.subject);
     // Another rule now reports the same objects.
-    if let Some((at, now)) = was.objects().take(MAX_COMPARED_OBJECTS).find_map(about).or_else(about_cluster) {
+    if let Some((at, now)) = about_objects.chain(about_cluster).find(is_new) {
         let root = after.cause_of(at).unwrap_or(now);
         if let Some(decides) = fresh(root).or_else(|| fresh(now)) {
             return make_answer(Outcome::Explained, Some(root.title.clone()), decides);

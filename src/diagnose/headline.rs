@@ -55,6 +55,12 @@ const UNSETTLED_WHY: Text = text!(
     "No rule found a fault, but the input does not show that all is well. Run the same commands again in a few minutes.",
     "没有规则发现故障，但从输入中也看不出一切正常。请过几分钟再执行同样的命令。"
 );
+const UNJUDGED_WHY: Text = text!(
+    "Porthole does not read this kind of output, so it may show a fault. Check it yourself.",
+    "Porthole 不解读这类输出，其中可能显示了故障。请自行检查。"
+);
+const IN_DOUBT_WHY: Text =
+    text!("No rule found a fault, but the input does not rule one out.", "没有规则发现故障，但从输入中也无法排除故障。");
 const ERRORS_CONTINUE_WHY: Text = text!(
     "The errors continue to the end of the log. The input does not show whether users are affected.",
     "这些错误一直持续到日志末尾。从输入中看不出用户是否受到影响。"
@@ -118,8 +124,13 @@ impl Diagnosis {
         if let Some(error) = self.unexplained.first() {
             return quote(Severity::Warning, error.title(), Some(UNEXPLAINED_WHY));
         }
-        if let Some(doubt) = self.doubt.clone().filter(|_| matches!(self.limit, Some(Limit::TooLarge | Limit::Unsettled))) {
-            let why = if self.limit == Some(Limit::TooLarge) { STOPPED_WHY } else { UNSETTLED_WHY };
+        if let Some(doubt) = self.doubt.clone().filter(|_| self.limit == Some(Limit::TooLarge) || self.is_in_doubt()) {
+            let why = match self.limit {
+                Some(Limit::TooLarge) => STOPPED_WHY,
+                _ if !self.unjudged.is_empty() => UNJUDGED_WHY,
+                Some(Limit::Unjudged) => IN_DOUBT_WHY,
+                _ => UNSETTLED_WHY,
+            };
             return match doubted() {
                 Some(note) => (quote(note.severity, doubt, None).0, Some(note)),
                 None => (worded(doubt, why), None),
@@ -140,6 +151,23 @@ impl Diagnosis {
             (_, _, Some(Limit::OnlyManifests)) => state(ONLY_MANIFESTS, ONLY_MANIFESTS_WHY),
             _ => state(NO_STATE, NO_STATE_WHY),
         }
+    }
+
+    /// The highest severity in the answer. An error that nothing explains is a warning, also below "Resolved".
+    pub fn severity(&self) -> Option<Severity> {
+        let has_error = Verdict::from_diagnosis(self) == Verdict::Unexplained && self.limit != Some(Limit::OneNamespace);
+        self.findings.iter().map(|finding| finding.severity).chain(has_error.then_some(Severity::Warning)).max()
+    }
+
+    /// Whether the answer leaves open if there is a fault. A note, a young wait, checked manifests and hidden incidents do not.
+    pub fn is_inconclusive(&self) -> bool {
+        let (headline, note) = self.headline_and_note();
+        headline.verdict == Verdict::NothingJudged
+            && match self.limit {
+                Some(Limit::Unsettled | Limit::OnlyManifests | Limit::OneNamespace) => false,
+                Some(Limit::NoState) | None => note.is_none(),
+                Some(_) => true,
+            }
     }
 
     /// Beside an incident, the only doubt is about manifests that were skipped or incidents that are hidden.

@@ -2,6 +2,8 @@
 
 pub(super) mod all_clear;
 pub(super) mod errors;
+mod unproved;
+mod waits;
 
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::diagnosis::Limit;

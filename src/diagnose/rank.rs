@@ -10,7 +10,6 @@ use crate::diagnose::families::leftovers;
 use crate::diagnose::link::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::usage::Usage;
-use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::model::component::Role;
 use crate::model::graph::Relation;
@@ -64,7 +63,7 @@ pub(crate) struct Rank {
 }
 
 /// Severity follows the loss: an incident is critical if it leaves a Service without a ready pod that something calls or routes to,
-/// or fails most of the requests of users to a route.
+/// fails most of the requests of users to a route, or fails all requests to a backend.
 pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidates: &mut [Candidate], cascades: &[Cascade]) {
     let graph = &cluster.graph;
     let is_used = |service: &ObjectRef| {
@@ -72,6 +71,8 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
         graph.links_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
     };
     let mostly_failing: Set<&ObjectRef> = outages.iter().filter(|outage| outage.have_most_failed()).map(|outage| outage.subject).collect();
+    let all_failing: Set<&ObjectRef> =
+        outages.iter().filter(|outage| outage.have_all_failed(cluster)).map(|outage| outage.subject).collect();
     let mut usage = Usage::new(cluster);
     for cascade in cascades {
         let members = cascade.members().filter_map(|at| candidates.get(at)).filter(|it| it.is_alarm());
@@ -79,7 +80,9 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
             member.has_tag(Tag::FailsRequests)
                 && (cascades.len() == 1 || !candidates.get(cascade.root).is_some_and(|root| is_count_of_unknown_backend(outages, root)))
                 && mostly_failing.contains(&member.subject)
-                && (member.subject.kind != Kind::Pod || usage.loss(&member.subject) >= Loss::Entry)
+                && (member.subject.kind != Kind::Pod
+                    || all_failing.contains(&&member.subject)
+                    || usage.loss(&member.subject) >= Loss::Entry)
         });
         let has_failed_call = members.clone().any(|member| member.call.is_some());
         let services: Set<&ObjectRef> = members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
@@ -200,14 +203,13 @@ pub(super) fn pods_down<'a, 'b>(cluster: &'a Cluster, objects: impl Iterator<Ite
     for object in objects {
         match &object.kind {
             Kind::Node if is_not_ready(cluster, &object.name) => {
-                // If the kubelet still reports, its pod states are current: pods on the host network keep working.
-                let reports =
-                    cluster.nodes.get(&object.name).and_then(|node| node_trouble(cluster, node)).is_some_and(|it| it.0 == Trouble::Network);
-                let serves = |pod: &Pod| reports && pod.is_ready() == Some(true);
-                down.extend(cluster.pods_on(&object.name).filter(|pod| !pod.is_over() && !serves(pod)).map(|pod| &pod.id));
+                let pods = cluster.pods_on(&object.name);
+                down.extend(pods.filter(|pod| !pod.is_over() && cluster.is_serving(pod) != Some(true)).map(|pod| &pod.id));
             }
             Kind::Pod => {
-                down.extend(cluster.pods.get(object).filter(|pod| pod.is_ready() == Some(false) && !pod.is_over()).map(|pod| &pod.id));
+                down.extend(
+                    cluster.pods.get(object).filter(|pod| cluster.is_serving(pod) == Some(false) && !pod.is_over()).map(|pod| &pod.id),
+                );
             }
             _ => {}
         }

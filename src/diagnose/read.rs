@@ -2,7 +2,6 @@
 
 pub(crate) mod facts;
 pub(crate) mod innermost_error;
-pub(crate) mod node_trouble;
 mod queries;
 pub(crate) mod recency;
 pub(crate) mod scheduler;

@@ -8,10 +8,12 @@ pub(super) mod changed;
 pub(super) mod check;
 pub(crate) mod decision;
 pub(crate) mod failure;
+mod gate;
 pub(super) mod outdated;
 pub(crate) mod proof;
 mod restart;
 pub(super) mod review;
+mod same_test;
 pub(super) mod story;
 
 use std::rc::Rc;

@@ -23,6 +23,7 @@ mod times;
 mod title;
 mod words;
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::RULES;
 use crate::diagnose::advise::change::describe_rollout;
 use crate::diagnose::candidate::Candidate;
@@ -30,6 +31,7 @@ use crate::diagnose::commands::{Completer, odd_names};
 use crate::diagnose::depth::Depth;
 use crate::diagnose::diagnosis::{Diagnosis, Gap};
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
+use crate::diagnose::finding::Evidence;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::judge::Judgement;
 use crate::diagnose::judge::all_clear::Doubt;
@@ -84,9 +86,11 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     }
     let doubt = judgement.doubt.as_ref().and_then(|doubt| match doubt {
         Doubt::Note(at) => Some(findings.get_mut(*at)?.make_doubt()),
-        Doubt::Own(wording) | Doubt::Requests(wording) | Doubt::Object(_, wording) | Doubt::Event(_, wording) => {
-            Some(subjects.headline(wording).phrase())
-        }
+        Doubt::Own(wording)
+        | Doubt::Requests(wording)
+        | Doubt::Unjudged(_, wording)
+        | Doubt::Object(_, wording)
+        | Doubt::Event(_, wording) => Some(subjects.headline(wording).phrase()),
     });
     Diagnosis {
         reasoning: reasoning::reasoning(reasoned, &findings),
@@ -106,6 +110,8 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         unexplained: judgement.unexplained.iter().map(|group| errors::unexplained(input, group)).collect(),
         history: judgement.history.iter().filter_map(errors::resolved).collect(),
         troubled: judgement.is_troubled,
+        unjudged: judgement.doubt.iter().flat_map(Doubt::lines).map(|span| Evidence { span: *span, note: Phrase::default() }).collect(),
+        check: Vec::new(),
     }
 }
 

@@ -1,14 +1,16 @@
 //! [`Comparison`] → [`Block`]s in one language: the most important change, the incidents, then the objects, with lines of both texts.
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend, Turn};
+use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend};
 use crate::diagnose::finding::Evidence;
+use crate::diagnose::outcome::Outcome;
 use crate::export::clean::printable;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::export::words;
 use crate::phrase;
+use crate::text;
 
 /// How much of a comparison is written.
 #[derive(Clone, Copy)]
@@ -48,9 +50,11 @@ pub(super) fn compose_within(it: &Comparison, names: (&str, &str), mut page: Com
     if !it.differences.is_empty() {
         page.heading(words::DIFFERENCES);
     }
+    let specs: Vec<&Difference> = it.differences.iter().filter(|it| it.is_of_spec).collect();
+    page.differences(text!("Changed specs", "规约变更"), &specs, limits.changes);
     for trend in [Trend::Worse, Trend::Better, Trend::Neutral] {
-        let of: Vec<&Difference> = it.differences.iter().filter(|it| it.trend == trend).collect();
-        page.differences(trend, &of, limits.changes);
+        let of: Vec<&Difference> = it.differences.iter().filter(|it| it.trend == trend && !it.is_of_spec).collect();
+        page.differences(trend.label(), &of, limits.changes);
     }
     if !it.unseen.is_empty() {
         page.heading(words::ONE_SIDED);
@@ -91,7 +95,7 @@ pub fn order_phrase(known_by: KnownBy, (older, newer): (&str, &str)) -> Phrase {
 impl Composer<'_> {
     fn points(&mut self, chapter: &Chapter, (listed, quoted): (usize, usize)) {
         // For an unchanged incident, the cause is enough.
-        let points: Vec<_> = chapter.points.iter().enumerate().filter(|(at, it)| it.fate != Turn::Still || *at == 0).collect();
+        let points: Vec<_> = chapter.points.iter().enumerate().filter(|(at, it)| it.fate != Outcome::Unchanged || *at == 0).collect();
         for (at, (_, point)) in points.iter().enumerate().take(listed) {
             self.item(0, &point.what);
             if at < quoted {
@@ -101,11 +105,11 @@ impl Composer<'_> {
         self.count_rest(points.len(), listed);
     }
 
-    fn differences(&mut self, trend: Trend, of: &[&Difference], (listed, quoted): (usize, usize)) {
+    fn differences(&mut self, label: Text, of: &[&Difference], (listed, quoted): (usize, usize)) {
         if of.is_empty() {
             return;
         }
-        self.label(trend.label());
+        self.label(label);
         for (at, it) in of.iter().take(listed).enumerate() {
             self.item(0, &it.phrase());
             if at < quoted {

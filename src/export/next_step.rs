@@ -121,6 +121,13 @@ impl<'a, 'o> Case<'a, 'o> {
     }
 
     fn without_incident(&self) -> NextStep<'a> {
+        match self.next_output() {
+            NextStep::Exhausted | NextStep::None if !self.diagnosis.check.is_empty() => NextStep::Check(&self.diagnosis.check),
+            step => step,
+        }
+    }
+
+    fn next_output(&self) -> NextStep<'a> {
         let diagnosis = self.diagnosis;
         let Answer { headline, subject } = Answer::new(diagnosis);
         let note = match subject {
@@ -134,7 +141,7 @@ impl<'a, 'o> Case<'a, 'o> {
             return NextStep::Run(list);
         }
         let gaps = diagnosis.not_judged.iter().map(|gap| &gap.step);
-        let of_doubt = gaps.clone().take_while(|step| diagnosis.limit == Some(Limit::Unsettled) && names_object(step));
+        let of_doubt = gaps.clone().take_while(|step| diagnosis.is_in_doubt() && names_object(step));
         let of_error = diagnosis.unexplained.first().filter(|_| diagnosis.limit != Some(Limit::ErrorsContinue)).map(|error| &error.next);
         let own = of_error.or(note.map(|note| &note.next)).into_iter().flatten().chain(of_doubt);
         if let Some(step) = self.first_open(own.filter(|step| !self.search.is_filtered_out(step))) {

@@ -101,7 +101,7 @@ fn prompt(line: &str) -> Option<Prompted<'_>> {
             // `➜  ~ git:(main) ✗ kubectl …`: themes print words between the arrow and the command.
             let typed = rest.trim_start();
             // A dollar sign at the start of a line is always a prompt. The other characters have other uses.
-            if sign == "$ " && typed.starts_with(|c: char| c.is_ascii_lowercase()) || is_known_command(typed) {
+            if sign == "$ " && typed.trim_start_matches("./").starts_with(|c: char| c.is_ascii_lowercase()) || is_known_command(typed) {
                 return Some(Prompted { typed });
             }
             if let Some(at) = find_tool(typed) {

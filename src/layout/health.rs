@@ -6,10 +6,9 @@ use std::sync::{Arc, OnceLock};
 
 use crate::diagnose::diagnosis::ByObject;
 use crate::diagnose::finding::{Finding, Severity};
-use crate::diagnose::{Trouble, node_trouble};
 use crate::layout::health::states::{PodState, PodStates};
 use crate::layout::scene::{Caption, Health};
-use crate::model::component::Role;
+use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -66,7 +65,7 @@ impl<'a> Ranked<'a> {
         // A critical finding about another object may mention a healthy pod, which does not make the pod unhealthy.
         let counts = |it: &&Finding| pod.is_well() != Some(true) || it.severity < Severity::Critical || it.subject == pod.id;
         let found = self.findings_about(&pod.id).filter(counts).map(|it| it.severity).max();
-        state_of(pod, found, is_cut_off(self, pod))
+        state_of(&self.cluster, pod, found)
     }
 
     /// Each pod gets the state that it shows by itself. Those with a finding or on a lost node are corrected afterwards.
@@ -75,9 +74,9 @@ impl<'a> Ranked<'a> {
         let mut states = PodStates::with_capacity(cluster.pods.len());
         for pod in cluster.pods.values() {
             let runs = PodState { health: Health::Ok, serving: Some(true), unreachable: false, finished: false };
-            states.set(pod, if pod.merely_runs() { runs } else { state_of(pod, None, false) });
+            states.set(pod, if pod.merely_runs() { runs } else { state_of(cluster, pod, None) });
         }
-        let lost = cluster.nodes.values().filter(|node| is_lost(self, node)).flat_map(|node| cluster.pods_on(&node.id.name));
+        let lost = cluster.nodes.values().filter(|node| cluster.is_lost(node)).flat_map(|node| cluster.pods_on(&node.id.name));
         let static_pods = cluster.topology.control_plane.iter().flat_map(|node| node.components()).filter_map(Presence::pod);
         let with_findings = self.diagnosis.findings.iter().flat_map(Finding::objects);
         let named = with_findings.chain(static_pods).filter_map(|id| cluster.pods.get(id));
@@ -103,10 +102,8 @@ pub fn pod_health(report: &Ranked<'_>, pod: &Pod) -> Health {
 }
 
 /// `found` is the highest severity among the findings about the pod.
-fn state_of(pod: &Pod, found: Option<Severity>, cut_off: bool) -> PodState {
-    // Events can show that a pod runs, but not that it is ready.
-    let is_inferred = pod.status.as_ref().is_some_and(|status| pod.events.iter().any(|event| event.span == status.span));
-    let well = pod.is_well().filter(|is_well| !(*is_well && is_inferred));
+fn state_of(cluster: &Cluster, pod: &Pod, found: Option<Severity>) -> PodState {
+    let (well, cut_off) = (pod.reported_as_well(), cluster.is_cut_off(pod));
     let health = match (found, well) {
         (Some(Severity::Critical), Some(true)) | (Some(Severity::Warning), _) => Health::Look,
         (Some(Severity::Critical), _) => Health::Broken,
@@ -116,42 +113,12 @@ fn state_of(pod: &Pod, found: Option<Severity>, cut_off: bool) -> PodState {
         (Some(Severity::Info) | None, Some(false)) => Health::Look,
         (Some(Severity::Info) | None, None) => Health::Unknown,
     };
-    let serving = if cut_off || pod.is_over() || pod.is_completed() || pod.unmet_readiness_gate().is_some() { Some(false) } else { well };
-
-    PodState { health, serving, unreachable: cut_off && well == Some(true), finished: pod.is_done() }
+    PodState { health, serving: cluster.is_serving(pod), unreachable: cut_off && well == Some(true), finished: pod.is_done() }
 }
 
-/// Whether a pod takes requests now, whatever READY last said; `None` if unknown. Every count of ready pods uses this.
+/// [`Cluster::is_serving`], from the stored states.
 pub(crate) fn is_serving(report: &Ranked<'_>, pod: &Pod) -> Option<bool> {
     report.state(pod).serving
-}
-
-fn is_cut_off(report: &Report, pod: &Pod) -> bool {
-    let cluster = &report.cluster;
-    // The list itself proves that most of the control plane works, even on nodes that are not ready.
-    let has_served_list = |node: &Node| {
-        pod.component.as_ref().is_some_and(|component| component.role.is_control_plane())
-            && node.is_control_plane()
-            && cluster.silent_among(&cluster.topology.control_plane).is_empty()
-    };
-    node_of(report, pod).is_some_and(|node| is_lost(report, node) && !has_served_list(node))
-}
-
-/// Whether a node is lost, as the verdict counts it. A kubelet that only lacks the pod network still reports on its pods.
-fn is_lost(report: &Report, node: &Node) -> bool {
-    node_trouble(&report.cluster, node).is_some_and(|(trouble, _)| trouble != Trouble::Network)
-}
-
-/// The node of a pod. For a static pod, the node is known from the pod's name.
-fn node_of<'a>(report: &'a Report, pod: &Pod) -> Option<&'a Node> {
-    let cluster = &report.cluster;
-    if let Some(node) = &pod.node {
-        return cluster.nodes.get(&node.value);
-    }
-    let roles = [Role::ApiServer, Role::Etcd, Role::ControllerManager, Role::Scheduler];
-    let mut members = cluster.topology.control_plane.iter();
-    let member = members.find(|it| roles.iter().any(|role| it.presence(*role).and_then(Presence::pod) == Some(&pod.id)))?;
-    cluster.nodes.get(&member.node)
 }
 
 /// A count of pods, without those that have finished.

@@ -5,6 +5,7 @@ use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::{Detail, Extent, Filter, Visit, excerpt_of};
 use crate::link::notes::Notes;
+use crate::model::remarks::unknown_context_remark;
 use crate::parse::message::NOT_COLLECTED;
 use crate::report::{Report, stop_notices};
 
@@ -29,13 +30,16 @@ pub(crate) fn parcel_of(
             .texts
             .push(Named { name: "unread".to_owned(), text: format!("{NOT_COLLECTED}reading stopped early before it was shared\n") });
     }
-    // An excerpt has no commands without output, but the recipient must not get a change for an unknown cluster either.
-    let mut evidence = report.diagnosis.findings.iter().flat_map(|finding| finding.evidence.iter());
-    if evidence.any(|line| report.cluster.provenance.is_left_behind(line.span)) {
-        excerpt.texts.push(Named { name: "switch".to_owned(), text: "$ kubectl config use-context $ANOTHER\n".to_owned() });
+    let provenance = &report.cluster.provenance;
+    if !provenance.client.knows_cluster && report.cluster.names_context() && !provenance.remarks.is_context_unknown {
+        excerpt.texts.push(Named { name: "context".to_owned(), text: unknown_context_remark() });
+    }
+    // The recipient must not get an all-clear because the unjudged lines stay behind.
+    let is_new = report.diagnosis.incidents.is_empty() && provenance.remarks.unjudged.is_none();
+    if let Some(last) = provenance.unjudged.last().filter(|_| is_new && provenance.unjudged_answers().next().is_none()) {
+        excerpt.texts.push(Named { name: "unjudged".to_owned(), text: last.kind.remark() });
     }
     // The recipient must see how much was checked, although the lines that show no fault stay behind.
-    let provenance = &report.cluster.provenance;
     let has_cut_logs = extent != Extent::All && !report.cluster.log_texts.is_empty();
     let counts_requests = !report.cluster.pods.is_empty() || !provenance.traffic.is_empty();
     if has_cut_logs && counts_requests && report.others.is_empty() && provenance.remarks.sender_requests.is_none() {

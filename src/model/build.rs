@@ -39,6 +39,7 @@ mod pod_described;
 mod pod_object;
 mod pod_printed;
 mod pod_row;
+mod relapses;
 mod reported_pods;
 mod roots;
 mod scope;

@@ -91,6 +91,23 @@ impl Cluster {
         }
     }
 
+    /// The errors of a `kubectl exec` whose program the image lacks, if another program has since run in that pod.
+    pub(crate) fn corrected_execs(&self) -> Vec<Span> {
+        let errors_of = |origin: &Origin| -> Vec<Span> {
+            let lines = self.messages.iter().map(|message| message.span);
+            lines.filter(|line| self.provenance.origin(*line).is_some_and(|own| own.start == origin.start)).collect()
+        };
+        let mut corrected = Vec::new();
+        for error in self.messages.iter().filter(|error| error.text.contains("executable file not found")).take(MAX_COMMANDS_TO_RETRY) {
+            let Some(own) = self.provenance.origin(error.span).filter(|own| own.typed.verb == "exec") else { continue };
+            let mut later = self.provenance.origins_after(error.span).take(MAX_COMMANDS_TO_RETRY);
+            if later.any(|retry| retry.typed.verb == "exec" && retry.typed.operands == own.typed.operands && errors_of(retry).is_empty()) {
+                corrected.extend(errors_of(own));
+            }
+        }
+        corrected
+    }
+
     fn failed_read<'a>(&self, message: &'a KubectlMessage) -> Option<FailedRead<'a>> {
         let text = message.text.as_str();
         let typed = self.provenance.origin(message.span).filter(|origin| !origin.command.is_empty()).map(|origin| &origin.typed);

@@ -74,6 +74,7 @@ pub(super) fn is_healthy_by_itself(it: &Other) -> Option<bool> {
         }
         Kind::Job => it.outcome().map(|outcome| outcome == Outcome::Complete),
         Kind::PersistentVolumeClaim => it.at("status.phase").map(|phase| phase.value == "Bound"),
+        Kind::EndpointSlice if it.hides_readiness() => None,
         Kind::Endpoints | Kind::EndpointSlice => Some(it.no_address().is_none()),
         Kind::Service if it.load_balancer_sign().is_some() => {
             // Only a table says `<pending>`. The other forms leave the address out.

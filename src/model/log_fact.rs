@@ -87,6 +87,11 @@ impl LogText {
 }
 
 impl LogFact {
+    /// Whether it is the error that a dump has in place of a log.
+    pub(crate) fn replaces_log(&self) -> bool {
+        self.message.starts_with("Request log error: ")
+    }
+
     /// The workload whose rollout this line reports as finished.
     pub(crate) fn rolled_out(&self) -> Option<ObjectRef> {
         let (kind, name) = self.program.as_deref().zip(self.name.clone()).filter(|_| self.signature == ROLLOUT_DONE)?;

@@ -20,7 +20,7 @@ impl PodCount {
         let (mut count, mut are_all_placed) = (Self::default(), true);
         for pod in cluster.pods.values().filter(|pod| has_state(pod)) {
             count.total += 1;
-            count.ready += usize::from(pod.is_ready() == Some(true));
+            count.ready += usize::from(cluster.is_serving(pod) == Some(true));
             are_all_placed &= pod.node.is_some();
         }
         if are_all_placed {

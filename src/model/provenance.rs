@@ -16,6 +16,7 @@ use crate::model::spec::Spec;
 use crate::model::timing::Timing;
 use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
+use crate::model::unjudged::Unjudged;
 use crate::parse::formats::alerts::Alert;
 use crate::text;
 
@@ -45,8 +46,10 @@ pub struct Provenance {
     pub(crate) earlier: Vec<EarlierState>,
     /// By the lines of each log.
     pub(crate) activity: BTreeMap<Span, Activity>,
-    /// The first lines of the outputs that no format reads, and that may report a failure. Only needed beside earlier states.
-    pub(crate) doubtful_outputs: Vec<Span>,
+    /// What the user chose to give and no format reads, in the order of the text.
+    pub(crate) unjudged: Vec<Unjudged>,
+    /// For each object that has failed again after a recovery, whether each output shows it as healthy, the oldest first.
+    pub(crate) relapses: BTreeMap<ObjectRef, Vec<bool>>,
     /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
     pub(crate) intended: Option<Box<(Cluster, BTreeSet<ObjectRef>)>>,
     /// The first and last lines of the log facts whose pod is a guess.
@@ -136,6 +139,10 @@ impl Cluster {
 pub(crate) struct Cautions {
     /// The last command that selected another cluster.
     pub last_switch: Option<Span>,
+    /// The last command that may have done so, or the last prompt of another host.
+    pub last_move: Option<Span>,
+    /// Whether such a command lies between the name of a context and an output that has inherited it.
+    pub has_stale_context: bool,
     /// A line about a migration, by the name of the pod that logged it; the name is empty if unknown.
     pub migrations: BTreeMap<String, Span>,
     /// The commands whose log was empty.
@@ -145,6 +152,8 @@ pub(crate) struct Cautions {
 impl Cautions {
     pub(crate) fn append(&mut self, next: Self) {
         self.last_switch = next.last_switch.or(self.last_switch);
+        self.last_move = next.last_move.or(self.last_move);
+        self.has_stale_context |= next.has_stale_context;
         self.migrations.extend(next.migrations);
         self.empty_logs.extend(next.empty_logs);
     }
@@ -266,18 +275,9 @@ impl Provenance {
         self.origin(line).is_some_and(|it| it.collected)
     }
 
-    /// Whether the user has selected another cluster since a line was printed, and its own cluster has no name to put into a command.
-    pub(crate) fn is_left_behind(&self, line: Span) -> bool {
-        let is_named = self.origin(line).is_some_and(|origin| !origin.command.is_empty() && !origin.lacks_context);
-        !is_named && self.cautions.last_switch.is_some_and(|switch| line < switch)
-    }
-
-    /// Whether a suggested command may reach a different cluster from the one that printed a line.
-    pub(crate) fn may_be_of_other_cluster(&self, line: Span) -> bool {
-        let typed = self.origin(line).map(|origin| &origin.typed).filter(|typed| typed.is_kubectl());
-        // No suggested command repeats a wrapper or `--server`.
-        let is_redirected = |typed: &CommandLine| typed.has_personal_alias || typed.is_wrapped || typed.has("server");
-        self.is_left_behind(line) || typed.is_some_and(|typed| is_redirected(typed) || typed.distribution != self.client.distribution)
+    /// The first lines of the unjudged outputs that decide whether a repair is confirmed. A shared text keeps a placeholder for each.
+    pub(crate) fn unjudged_answers(&self) -> impl Iterator<Item = Span> {
+        self.unjudged.iter().filter(|_| !self.earlier.is_empty()).filter_map(|output| output.lines.first().copied())
     }
 
     /// The sources of the texts that one of Porthole's collectors wrote.

@@ -1,9 +1,12 @@
 //! What Porthole records about a text that it has written, and the text itself cannot show. Each fact is one line.
 
+use crate::model::unjudged::UnjudgedKind;
 use crate::parse::cell::is_name;
 use crate::parse::message::REMARK;
 
 const SENDER_LOGS: &str = "the sender's logs had ";
+const UNJUDGED: &str = "not judged: ";
+const UNKNOWN_CONTEXT: &str = "some outputs may be from another context";
 const UNREAD_KINDS: &str = "custom kinds not read: ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -12,6 +15,10 @@ pub(crate) struct Remarks {
     pub sender_requests: Option<RequestCount>,
     /// The custom kinds that the cluster serves, and that a collection has not listed.
     pub unread_kinds: Vec<String>,
+    /// A shared text lacks what the sender's page could not judge.
+    pub unjudged: Option<UnjudgedKind>,
+    /// A shared text also lacks the commands without output, which may have selected another cluster.
+    pub is_context_unknown: bool,
 }
 
 /// The requests in all logs of a cluster.
@@ -29,8 +36,29 @@ impl Remarks {
             self.sender_requests = RequestCount::read(counts);
         } else if let Some(kinds) = remark.strip_prefix(UNREAD_KINDS) {
             self.unread_kinds.extend(kinds.split(", ").filter(|kind| is_name(kind)).map(str::to_owned));
+        } else if let Some(what) = remark.strip_prefix(UNJUDGED) {
+            self.unjudged = Some(match what.strip_prefix("output of ") {
+                Some(program) if is_name(program) => UnjudgedKind::Output(program.to_owned()),
+                _ if what == "file" => UnjudgedKind::File,
+                _ => UnjudgedKind::Text,
+            });
         }
+        self.is_context_unknown |= remark == UNKNOWN_CONTEXT;
         true
+    }
+}
+
+pub(crate) fn unknown_context_remark() -> String {
+    format!("{REMARK}{UNKNOWN_CONTEXT}\n")
+}
+
+impl UnjudgedKind {
+    pub(crate) fn remark(&self) -> String {
+        match self {
+            Self::Output(program) => format!("{REMARK}{UNJUDGED}output of {program}\n"),
+            Self::Text => format!("{REMARK}{UNJUDGED}text\n"),
+            Self::File => format!("{REMARK}{UNJUDGED}file\n"),
+        }
     }
 }
 

@@ -41,6 +41,15 @@ impl Pod {
         self.has_finished() || (self.has_exited() && self.restarts.is_some() && !self.has_restarted())
     }
 
+    /// Whether it is a pod of a Job. Only a run that has completed supersedes a failed one.
+    pub(crate) fn is_run(&self) -> bool {
+        match WorkloadId::of_replica(self).kind() {
+            Some(kind) => matches!(kind, Kind::Job | Kind::CronJob),
+            // The containers of a DaemonSet are restarted instead.
+            None => pod_status(self) == "Error" && self.has_finished(),
+        }
+    }
+
     fn has_exited(&self) -> bool {
         // The kubelet tries again after this error.
         matches!(self.state(), PodState::Exited | PodState::CannotStart) && pod_reason(self) != "RunContainerError"
@@ -57,7 +66,7 @@ impl Cluster {
         pod.has_exited() && silent_secs > Some(HOUR_SECS) && is_complete() == Some(true)
     }
 
-    /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.
+    /// Whether a pod has failed, and a later pod of its workload runs, or one of its Job or `CronJob` has completed.
     pub(crate) fn is_replaced(&self, pod: &Pod) -> bool {
         let workload = WorkloadId::of(&pod.id);
         if !pod.has_ended() && !self.is_surplus(pod) || pod.is_well() == Some(true) || workload.name() == pod.id.name {
@@ -72,6 +81,9 @@ impl Cluster {
         let key = (workload.kind().cloned(), (pod.id.namespace.clone(), workload.name().to_owned()));
         let youngest = *cache.entry(key).or_insert_with(|| self.successors(workload));
         let is_no_older = |age: Option<i64>| age.is_some_and(|new| new <= old);
+        if pod.is_run() {
+            return is_no_older(youngest.completed);
+        }
         is_no_older(youngest.completed) || is_no_older(youngest.settled) || !was_evicted && youngest.running.is_some_and(|new| new < old)
     }
 

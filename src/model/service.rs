@@ -26,6 +26,11 @@ impl Other {
         if any { None } else { self.sightings.first().copied() }
     }
 
+    /// Whether it is a row of `EndpointSlices` with addresses. That table also lists those that are not ready.
+    pub(crate) fn hides_readiness(&self) -> bool {
+        self.id.kind == Kind::EndpointSlice && self.column("summary.endpoints").is_some_and(|cell| !is_none(cell))
+    }
+
     /// The Service of Endpoints or an `EndpointSlice`. A slice is named after it, with five random characters at the end.
     pub fn service_behind(&self) -> ObjectRef {
         let of_name = || match (&self.id.kind, self.id.name.rsplit_once('-')) {
@@ -68,9 +73,9 @@ impl Cluster {
         if let Some(endpoints) = self.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() }) {
             return endpoints.no_address();
         }
-        let mut slices = self.slices_of(&service.id).peekable();
-        if slices.peek().is_some() {
-            return slices.map(Other::no_address).reduce(Option::and).flatten();
+        let slices = || self.slices_of(&service.id);
+        if slices().next().is_some() && !slices().any(Other::hides_readiness) {
+            return slices().map(Other::no_address).reduce(Option::and).flatten();
         }
         service.label("summary.endpoints").filter(|it| is_none(it)).map(|it| it.span)
     }

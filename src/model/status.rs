@@ -75,9 +75,19 @@ pub(crate) struct Status<'a> {
     pub shortage: Option<Count>,
 }
 
+/// How controllers say that an optional feature is not in use.
+const UNSET: [&str; 3] = ["been specified yet", "been configured yet", "not configured yet"];
+
 impl Other {
     fn is_switched_off(&self) -> bool {
         SWITCHES.iter().any(|(path, off)| self.text_at(path).eq_ignore_ascii_case(off))
+    }
+
+    /// Whether a sign only says that nobody has configured the object. A controller calls a missing value an error if it needs one.
+    fn reports_unset_feature(&self, sign: &Sign<'_>) -> bool {
+        let has_empty_field = || self.below("spec").any(|(_, field)| field.value.is_empty());
+        let is_unset = UNSET.iter().any(|words| sign.text.contains(words)) || sign.text.ends_with(" is empty") && has_empty_field();
+        is_unset && sign.state == State::Bad && !sign.names_failure() && !words::has_failure(sign.text)
     }
 
     /// The generation that its newest condition describes, and that of its spec, if the first is behind.
@@ -100,7 +110,8 @@ impl Other {
         } else {
             signs.extend(conditions::signs(self));
         }
-        let is_idle = self.is_switched_off() && !signs.is_empty() || signs.iter().any(|sign| sign.is_whole(State::Idle));
+        let is_unset = signs.iter().any(|sign| self.reports_unset_feature(sign));
+        let is_idle = is_unset || self.is_switched_off() && !signs.is_empty() || signs.iter().any(|sign| sign.is_whole(State::Idle));
         if is_idle {
             signs.retain(|sign| sign.state != State::Bad || sign.names_failure());
         }

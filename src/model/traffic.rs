@@ -49,6 +49,7 @@ pub(crate) struct Flow {
     /// Counts over the whole log: all requests, the slow ones, and the slow ones at its end.
     pub total: usize,
     slow: usize,
+    successes: usize,
     slow_run: usize,
     last_success: Option<(Span, Option<u32>)>,
     /// The requests at its end that no pod has answered, and the successes since the last such run, with the number of the first.
@@ -158,8 +159,14 @@ impl Flow {
         self.last_success.is_some()
     }
 
+    /// How many of its requests have succeeded in the whole log.
+    pub(crate) const fn successes(&self) -> usize {
+        self.successes
+    }
+
     fn push(&mut self, request: Answered) {
         self.total += 1;
+        self.successes += usize::from(!request.has_failed());
         self.slow += usize::from(request.is_slow());
         self.slow_run = if request.is_slow() { self.slow_run + 1 } else { 0 };
         self.note_revival(request);

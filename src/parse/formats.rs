@@ -23,6 +23,7 @@ formats! {
     pub(crate) unit_states,
     pub(crate) installer,
     pub(crate) unfinished,
+    pub(crate) success,
     pub(crate) log_export,
     pub(crate) console,
     pub(crate) tailed,

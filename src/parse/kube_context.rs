@@ -6,6 +6,7 @@
 //! ```
 
 use crate::base::command_line::CommandLine;
+use crate::base::command_line::effects::keeps_cluster;
 use crate::base::command_line::switch::Switch;
 use crate::base::kind::Kind;
 use crate::ingest::command::Command;
@@ -20,6 +21,10 @@ pub struct KubeContext {
     namespace: Option<String>,
     /// Whether a command has selected another cluster since the reader last reset this.
     pub(super) has_switched: bool,
+    /// Whether an unknown command has run since the context was named.
+    pub(super) is_stale: bool,
+    /// The host in the last prompt that had one.
+    pub(super) prompt_host: Option<String>,
     /// The destination of the `ssh` session that is open.
     pub(super) remote: Option<String>,
 }
@@ -29,6 +34,7 @@ impl KubeContext {
     pub fn read_prompt(&mut self, line: &str) {
         if let Some((context, namespace)) = after_wheel(line) {
             (self.context, self.namespace) = (Some(context.to_owned()), Some(namespace.to_owned()).filter(|it| is_name(it)));
+            self.is_stale = false;
         } else if let Some(namespace) = in_brackets(line) {
             self.namespace = Some(namespace.to_owned());
         }
@@ -41,12 +47,13 @@ impl KubeContext {
         if let Some(switch) = Switch::confirmed_by(if first.starts_with("Context ") { second } else { first }) {
             self.apply(switch);
         } else if command.verb == "config" && command.has_operand("current-context") && is_literal(first.trim()) {
-            self.context = Some(first.trim().to_owned());
+            (self.context, self.is_stale) = (Some(first.trim().to_owned()), false);
         }
     }
 
     fn apply(&mut self, switch: Switch<'_>) {
         let literal = |name: &str| is_literal(name).then(|| name.to_owned());
+        self.is_stale &= matches!(switch, Switch::Namespace(_));
         match switch {
             Switch::Context(name) => (self.context, self.namespace, self.has_switched) = (literal(name), None, true),
             // Without the name, later outputs cannot be compared with earlier ones.
@@ -59,6 +66,14 @@ impl KubeContext {
             Switch::Login(host) => *self = Self { remote: Some(host.to_owned()), ..Self::default() },
             Switch::Logout => *self = Self::default(),
         }
+    }
+
+    /// Notes a typed line and the host in its prompt. Returns whether kubectl may now reach another cluster.
+    pub(super) fn note_move(&mut self, line: &str, command: &CommandLine, host: Option<&str>) -> bool {
+        let is_other_host = host.is_some_and(|host| self.prompt_host.replace(host.to_owned()).is_some_and(|last| last != host));
+        let has_moved = is_other_host || !keeps_cluster(line);
+        self.is_stale |= has_moved && command.switch().is_none() && self.context.is_some();
+        has_moved
     }
 
     /// Notes what a command selects, and adds earlier selections to it. Returns the command with explicit flags if it lacked them.

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::base::command_line::CommandLine;
-use crate::base::i18n::Phrase;
 use crate::base::shell_kind::Shell;
 use crate::base::span::Span;
 use crate::catalogue::complaint::speaks_of_trouble;
@@ -16,6 +15,7 @@ use crate::parse::correction::Correction;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink, TextReading, Typed};
 use crate::parse::formats::{FORMATS, log, sentence, unfinished, yaml};
 use crate::parse::issue::Issue;
+use crate::parse::issue::damage::left_out;
 use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::begin::is_log_preamble;
@@ -206,6 +206,10 @@ impl Reader<'_> {
         self.end_left_over();
         if let Some(prompt) = prompted(text) {
             self.note_empty_log();
+            // A shell in a container prints only its prompt, which shows that it has started.
+            if self.just_typed && self.context.typed.command.verb == "exec" && self.context.typed.command.has("tty") {
+                self.sink.begin(look.span(0), &self.context);
+            }
             self.skim = Skim::default();
             self.shell = Shell::of_prompt(text);
             self.kube_context.read_prompt(text);
@@ -300,7 +304,15 @@ impl Reader<'_> {
         }
         self.just_typed = !typed.is_empty();
         let span = look.span(0).to(look.span(used - 1));
+        let host = self.host.clone();
         self.set_command((!typed.is_empty()).then(|| Command::parse(&typed, span)));
+        let command = &self.context.typed.command;
+        if self.kube_context.note_move(&typed, command, host.as_deref()) {
+            self.sink.record(Record::ShellMove(span));
+        }
+        if self.kube_context.is_stale && command.is_read() && !command.has("context") {
+            self.sink.record(Record::StaleContext);
+        }
         self.kube_context.read_answer(&self.context.typed.command, [look.text(used), look.text(used + 1)]);
         if std::mem::take(&mut self.kube_context.has_switched) {
             self.sink.record(Record::ContextSwitch(span));
@@ -367,11 +379,9 @@ impl Reader<'_> {
 
     /// Records a part that a format has read.
     fn done(&mut self, lines: (u32, u32), part: Part) {
-        let count = lines.1.saturating_sub(lines.0) + 1;
-        if part.format == "unknown" {
-            self.skim.count_unrecognised(count);
-        } else {
-            self.skim.count_recognised(count);
+        match lines.1.saturating_sub(lines.0) + 1 {
+            count if part.format == "unknown" => self.skim.count_unrecognised(count),
+            count => self.skim.count_recognised(count),
         }
         self.push(lines, part);
     }
@@ -385,9 +395,4 @@ impl Reader<'_> {
             part,
         });
     }
-}
-
-/// The message for text after an object on its last line.
-fn left_out() -> Phrase {
-    phrase!("The text after the object on this line was skipped.", "这一行中对象后面的内容已略过。")
 }

@@ -50,6 +50,10 @@ pub enum Record<'a> {
     LogMigration(LogOf<'a>, Span),
     /// The command on this line selects another cluster for the commands after it.
     ContextSwitch(Span),
+    /// A command that may have selected another cluster, or the prompt of another host.
+    ShellMove(Span),
+    /// A command has inherited a context that was named before such a move.
+    StaleContext,
     /// The part is a section of a generated report, such as `minikube logs`.
     ReportSection,
     /// The pod template of a workload's revision with this number.

@@ -41,6 +41,7 @@ impl Session {
         let notices = self.sources.iter().filter(|it| it.name == UNREAD_REST).filter_map(|it| it.problem.as_ref());
         let masked = |it: &Phrase| Phrase { en: masks.apply(&it.en).into_owned(), zh: masks.apply(&it.zh).into_owned() };
         copy.inherited_notices = notices.map(masked).collect();
+        copy.has_inherited_file = self.has_unread_file;
         let mask = |text: &mut String| *text = masks.apply(text).into_owned();
         copy.corrections = self.corrections.clone();
         for it in &mut copy.corrections {

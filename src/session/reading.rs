@@ -216,6 +216,11 @@ impl<'a> Reading<'a> {
         self.reports.push(report);
     }
 
+    /// The folders and archives in which a document was skipped. It may hold the output that shows the fault.
+    pub fn folders_with_documents(&self) -> impl Iterator<Item = &str> {
+        self.skipped.iter().filter(|(_, (_, counts))| counts.contains_key(&Skip::Document)).map(|(folder, _)| folder.as_str())
+    }
+
     /// Adds the notices as sources, after all texts, so that they do not change the numbers of those.
     pub fn add_notices(&mut self) {
         for (folder, (input, counts)) in std::mem::take(&mut self.skipped) {

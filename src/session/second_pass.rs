@@ -30,10 +30,12 @@ impl Session {
     pub(super) fn missed_messages(&self, sources: &[SourceReport], cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<Seen<String>> {
         let is_small =
             self.sources.len() <= MAX_SOURCES && self.sources.iter().all(|source| source.lines <= MAX_LINES && source.bytes <= MAX_BYTES);
-        if !is_small || Verdict::from_diagnosis(diagnosis) == Verdict::Healthy {
+        // Beside healthy objects, an unread record that mentions an error is quoted as unjudged, and not taken for a fault.
+        if !is_small || Verdict::from_diagnosis(diagnosis) == Verdict::Healthy || !diagnosis.unjudged.is_empty() {
             return Vec::new();
         }
-        let statements = statements(cluster);
+        // A message that a newer output has replaced was not missed.
+        let statements: Vec<_> = cluster.states().flat_map(statements).collect();
         let has_cause = diagnosis.incidents.iter().any(|incident| diagnosis.causes.contains(&incident.root));
         let mut known: BTreeSet<&str> = statements.iter().filter_map(|statement| distinct_fault(statement.text)).collect();
         let quoted =

@@ -109,6 +109,11 @@ impl Selection {
         }
     }
 
+    /// The folders and archives that hold a repository, a chart or an overlay.
+    pub(super) fn projects(&self) -> impl Iterator<Item = &str> {
+        self.repositories.iter().chain(&self.unrendered).filter_map(|folder| folder.split('/').next())
+    }
+
     fn is_sample(&self, path: &str) -> bool {
         let is_project = |folder: &str| self.repositories.contains(folder) || self.unrendered.contains(folder);
         let mut is_sample = false;

@@ -1,12 +1,10 @@
 //! What the inputs contain that could not be read, and that therefore limits the diagnosis.
 
-use crate::base::failure::may_be_error;
 use crate::base::span::{SourceId, Span};
 use crate::base::strings::contains_word;
 use crate::model::provenance::Unrendered;
 use crate::parse::issue::damage::{damaged_row, unused_failure};
 use crate::report::{BlockReport, SourceReport};
-use crate::session::Session;
 use crate::session::selection::renderer;
 use crate::session::text::UNRENDERED;
 
@@ -47,26 +45,4 @@ fn is_side_file(source: &SourceReport) -> bool {
     // Saved output of kubectl can have such a name too.
     let begins_with_objects = source.blocks.first().is_some_and(|block| block.resource.is_some() && block.may_have_lost_data());
     (is_of_test && !begins_with_objects) || contains_word(&source.name.replace('-', ""), "customresourcedefinitions")
-}
-
-impl Session {
-    /// The first line of each command's output that no format reads, and that may report a failure, in words or as an HTTP status.
-    pub(super) fn doubtful_outputs(&self, sources: &[SourceReport]) -> Vec<Span> {
-        const MAX_LINES: u32 = 20;
-        let has_status = |text: &str| text.split([' ', ':', ',', '"', '>', '}']).any(|word| matches!(word.parse(), Ok(400_u16..600)));
-        let mut doubtful = Vec::new();
-        for (number, source) in (self.first..).zip(sources) {
-            // A text that was too large to keep would be read again for each block.
-            let is_kept = self.source(number).is_some_and(|source| source.text.is_some());
-            for block in source.blocks.iter().filter(|block| block.format == "unknown" && block.command.is_some()) {
-                let (line, last) = block.lines;
-                if !is_kept
-                    || self.lines(number, line, last.min(line + MAX_LINES) + 1).iter().any(|text| may_be_error(text) || has_status(text))
-                {
-                    doubtful.push(Span { source: SourceId(number), line, last: line, ..Span::default() });
-                }
-            }
-        }
-        doubtful
-    }
 }

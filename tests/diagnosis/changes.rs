@@ -111,7 +111,7 @@ fn a_patch_tests_the_old_value_and_names_the_cluster() {
     ] {
         assert!(fix(command, later).contains(expected), "{command}: {}", fix(command, later));
     }
-    assert!(!fix("$ kubectl", LATER).contains("patch"), "the output is from before the switch");
+    assert!(fix("$ kubectl", LATER).contains("kubectl --context CONTEXT patch"), "the output is from before the switch");
 }
 
 #[test]

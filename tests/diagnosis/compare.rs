@@ -187,6 +187,7 @@ proptest! {
     ) {
         let (there, back) = (read(&list(&one), &list(&other)).compare(), read(&list(&other), &list(&one)).compare());
         prop_assert_eq!(there.known_by, KnownBy::Given);
+        let has_worse = there.story.iter().chain(&back.story).any(|chapter| chapter.trend == Trend::Worse);
         let mirrored = |it: &Comparison, mirror: bool| {
             let mut all: Vec<_> = it.differences.iter().map(|it| {
                 let fate = match it.fate {
@@ -195,8 +196,8 @@ proptest! {
                     other => other,
                 };
                 let fields: Vec<_> = it.fields.iter().map(|it| if mirror { (&it.name, &it.to, &it.from) } else { (&it.name, &it.from, &it.to) }).collect();
-                // The trend of an object that appears or disappears is not symmetric.
-                let trend = (it.fate == ObjectChange::Changed).then_some(match it.trend {
+                // The trend of an object that appears or disappears is not symmetric, and nothing is better beside a new incident.
+                let trend = (it.fate == ObjectChange::Changed && !has_worse).then_some(match it.trend {
                     Trend::Better if mirror => Trend::Worse,
                     Trend::Worse if mirror => Trend::Better,
                     other => other,

@@ -1,7 +1,7 @@
 //! Later pastes confirm, explain or refute earlier findings. Dismissing a finding does not hide its effects.
 
 use porthole::diagnose::dismissal::Dismissal;
-use porthole::diagnose::follow_up::Outcome;
+use porthole::diagnose::outcome::Outcome;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 
@@ -87,7 +87,7 @@ fn a_node_that_is_ready_again_is_over_not_refuted() {
     };
     let mut conversation = Conversation::begin(&nodes("False", "2026-11-20T10:00:00Z"));
     let answers = conversation.paste("second", &nodes("True", "2026-11-20T11:00:00Z"));
-    assert_eq!(answers.iter().map(|(outcome, _, source)| (*outcome, *source)).collect::<Vec<_>>(), [(Outcome::Over, 1)]);
+    assert_eq!(answers.iter().map(|(outcome, _, source)| (*outcome, *source)).collect::<Vec<_>>(), [(Outcome::Resolved, 1)]);
 }
 
 #[test]
@@ -115,7 +115,7 @@ fn a_repaired_fault_is_over_regardless_of_pastes_in_between() {
                 }
                 let answers = conversation.paste("last", &shown(&repaired));
                 let last = u32::try_from(between.len() + 1).unwrap();
-                let over = answers.iter().any(|(outcome, _, source)| (*outcome, *source) == (Outcome::Over, last));
+                let over = answers.iter().any(|(outcome, _, source)| (*outcome, *source) == (Outcome::Resolved, last));
                 assert!(over, "{how}, {} in between, prompt {prompt}: {answers:?}", between.len());
                 let (result, _) = conversation.worker.analyze(AnalysisOptions::default());
                 let titles: Vec<&str> = result.diagnosis.incidents.iter().map(|it| it.headline.en.as_str()).collect();
@@ -141,7 +141,7 @@ fn a_failing_replacement_is_not_a_recovery() {
         |row: &str| format!("$ kubectl get pods -n shop\nNAME                    READY   STATUS             RESTARTS      AGE\n{row}\n");
     let mut conversation = Conversation::begin(&list("cart-6d8d55d55d-dqbxz   0/1     CrashLoopBackOff   31 (3m ago)   2d"));
     let answers = conversation.paste("second", &list("cart-7c5f9d8b6c-k2v9x   0/1     CrashLoopBackOff   4 (20s ago)   3m"));
-    assert!(answers.iter().all(|(outcome, ..)| *outcome != Outcome::Over), "{answers:?}");
+    assert!(answers.iter().all(|(outcome, ..)| *outcome != Outcome::Resolved), "{answers:?}");
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn the_first_answer_to_a_paste_says_what_has_become_of_the_headline() {
     let full_disk = || log("OSError: [Errno 28] No space left on device");
     for (pastes, expected) in [
         (vec![log("the tide table has a gap")], Outcome::Changed),
-        (vec![full_disk()], Outcome::Found),
+        (vec![full_disk()], Outcome::New),
         (vec![full_disk(), pods(old, "16m")], Outcome::PartlyChecked),
         (vec![full_disk(), pods(new, "40s")], Outcome::Unconfirmed),
     ] {

@@ -24,6 +24,7 @@ mod strangers;
 mod substitution;
 mod twins;
 mod unknown_programs;
+mod unread;
 mod witnesses;
 
 use porthole::base::kind::Kind;

@@ -3,8 +3,8 @@
 use porthole::base::i18n::Lang;
 use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::finding::Confidence;
-use porthole::diagnose::follow_up::Outcome;
 use porthole::diagnose::glance::next_steps;
+use porthole::diagnose::outcome::Outcome;
 use porthole::export::compose::compose;
 use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
@@ -131,7 +131,7 @@ fn a_fault_in_the_answer_becomes_the_first_step() {
 #[test]
 fn pods_of_a_lost_node_are_explained_and_have_not_recovered() {
     let Shown { outcomes, .. } = after(&[&recorded("04-node-notready/pods_A_wide"), &recorded("04-node-notready/nodes_wide")]);
-    assert!(outcomes.first() == Some(&Outcome::Explained) && !outcomes.contains(&Outcome::Over), "{outcomes:?}");
+    assert!(outcomes.first() == Some(&Outcome::Explained) && !outcomes.contains(&Outcome::Resolved), "{outcomes:?}");
 }
 
 #[test]

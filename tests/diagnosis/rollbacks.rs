@@ -67,11 +67,11 @@ fn other_output_can_rule_it_out() {
     let reads_settings: fn(&mut [Value]) =
         |items| items[OLD]["spec"]["template"]["spec"]["volumes"] = json!([{"name": "a", "configMap": {"name": "dock-1"}}]);
     assert!(fixes(reads_settings, "").contains("rollout undo"));
+    assert!(fixes(reads_settings, "$ oc login\n").contains("--context CONTEXT rollout undo"));
     for more in [
         "$ kubectl get cm -n quay\nNAME     DATA   AGE\ndock-2   1      20m\n",
         "$ kubectl logs -n quay dock-7c9d5b6f48-x2x4z\nINFO applied migration 0042\n",
         "$ kubectl get jobs -n quay\nNAME      STATUS     COMPLETIONS   DURATION   AGE\nmigrate   Complete   1/1           9s         21m\n",
-        "$ oc login\n",
         "$ kubectl get application dock -n argocd -o yaml\napiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: dock, namespace: argocd, uid: u}\n\
         status:\n  resources:\n  - {kind: Deployment, name: dock, namespace: quay}\n",
     ] {

@@ -24,6 +24,22 @@ fn plain(line: &str) -> String {
     pieces.map(|piece| piece.trim_start_matches(|c: char| c.is_ascii_digit())).collect::<String>().replace('"', "")
 }
 
+/// A change in a received diagnosis always needs a context.
+pub fn without_context(text: &str) -> String {
+    text.replace(" --context CONTEXT", "")
+        .replace(" Replace `CONTEXT` with the context of this cluster, which the input does not show.", "")
+}
+
+#[test]
+fn a_received_change_is_never_bare() {
+    let text = "$ kubectl get nodes\nNAME   STATUS                     ROLES    AGE   VERSION\nw-1    Ready,SchedulingDisabled   <none>   9d    v1.35.1\n";
+    let (session, report) = read(&vec![("nodes.txt".to_owned(), text.into())]);
+    let (_, received) = opened(&for_file(&session, &report, &Notes::default(), HideOptions::default()));
+    for (report, command) in [(&report, "kubectl uncordon w-1"), (&received, "kubectl --context CONTEXT uncordon w-1")] {
+        assert!(format!("{:?}", report.diagnosis.findings).contains(command), "{command}");
+    }
+}
+
 /// The findings and incidents as text, with their evidence lines if `quoted` is set.
 fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
     let outgoing = porthole::internal::Outgoing::reduced(session, report);
@@ -35,7 +51,7 @@ fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
         .findings
         .iter()
         .map(|it| format!("{} {:?} {:?} {}: {} {:?}", it.rule, it.severity, it.confidence, it.subject, it.title.en, quotes(it)));
-    findings.chain(report.diagnosis.incidents.iter().map(|it| format!("{it:?}"))).collect()
+    findings.chain(report.diagnosis.incidents.iter().map(|it| without_context(&format!("{it:?}")))).collect()
 }
 
 pub fn opened(shared: &ShareInput) -> (Session, Report) {

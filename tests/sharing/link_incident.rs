@@ -31,7 +31,7 @@ const INPUTS: [&str; 4] = [
 fn answer(report: &Report, incident: usize) -> Vec<String> {
     let incident = &report.diagnosis.incidents[incident];
     let root = &report.diagnosis.findings[incident.root];
-    [&incident.headline, &root.fix].into_iter().chain(&incident.hit).map(|it| it.en.clone()).collect()
+    [&incident.headline, &root.fix].into_iter().chain(&incident.hit).map(|it| super::link::without_context(&it.en)).collect()
 }
 
 /// The texts of the diagram that count something, with their parts.

@@ -348,8 +348,8 @@ fn other_custom_kinds_are_listed_without_their_specs_or_else_named() {
     for (answer, code, expected) in [
         (cranes(r#""phase": "Ready""#), 0, "not read: accesstokens.example.com"),
         (cranes(r#""phase": "Ready", "hull": {"health": "HEALTH_ERR"}"#), 3, "HEALTH_ERR"),
-        (cranes(r#""instances": [{"name": "a", "replicas": 2, "updatedReplicas": 2}]"#), 0, "Crane east has no ready replica"),
-        (cranes(stale), 0, "The status of Crane east is outdated"),
+        (cranes(r#""instances": [{"name": "a", "replicas": 2, "updatedReplicas": 2}]"#), 1, "Crane east has no ready replica"),
+        (cranes(stale), 1, "The status of Crane east is outdated"),
         ("forbidden cranes".to_owned(), 0, "not read: cranes.example.com"),
         ("exec sleep 600".to_owned(), 0, "not read: cranes.example.com"),
     ] {

@@ -22,9 +22,9 @@ fn the_exit_code_follows_the_namespace_filter() {
 }
 
 #[test]
-fn an_alert_has_no_exit_code_and_is_reduced_in_a_link() {
+fn an_alert_leaves_a_fault_open_and_is_reduced_in_a_link() {
     for alert in ALERTS {
-        assert_eq!(fed(&["diagnose", "--fail-on", "warning", "-"], alert.as_bytes()).status.code(), Some(0));
+        assert_eq!(fed(&["diagnose", "--fail-on", "warning", "-"], alert.as_bytes()).status.code(), Some(1));
         let opened = out(&fed(&["open", "-v", "-"], &fed(&["link", "-"], alert.as_bytes()).stdout));
         assert!(opened.contains("OrdersFail is firing") && opened.contains("Orders of") && !opened.contains("ann@"), "{opened}");
     }

@@ -83,7 +83,7 @@ const LARGEST_CLUSTER: Text = text!(
 );
 const EXIT_CODES: Text = text!("Exit codes", "退出码");
 const EXIT_NOT_KUBECTL: (&str, Text) = ("2", text!("the input contains no kubectl output", "输入中没有任何 kubectl 输出"));
-const EXIT_FOUND: (&str, Text) = ("3", text!("a finding meets the --fail-on threshold", "有发现达到 --fail-on 的严重程度"));
+const EXIT_FOUND: (&str, Text) = ("3", text!("the answer meets the --fail-on threshold", "结论达到 --fail-on 的严重程度"));
 
 pub fn named(name: &str) -> Option<&'static Command> {
     let name = match name {

@@ -217,7 +217,7 @@ pub const COLOR: Flag = Flag::new(
 pub const FAIL_ON: Flag = Flag::new(
     "fail-on",
     Value::OneOf(|| names(&SEVERITIES)),
-    text!("exit with code 3 if any finding has this severity or higher", "有达到该严重程度的问题时，以退出码 3 退出"),
+    text!("exit with code 3 if the answer has this severity or higher", "有达到该严重程度的问题时，以退出码 3 退出"),
     |it, value| set(&mut it.fail_on, Some(choice(&SEVERITIES, value)?)),
 );
 

@@ -160,15 +160,16 @@ pub fn check_dismissals(options: &Options) -> Result<(), Phrase> {
     Err(with_suggestion(problem, nearest(&unknown.rule, ids())))
 }
 
-/// The exit code for what was found.
+/// The exit code for the answer that is printed.
 pub fn exit_code(report: &Report, fail_on: Option<Severity>) -> u8 {
     if !report.understood() {
         return NOT_KUBECTL;
     }
     let clusters = report.clusters();
-    let found = |least: Severity| clusters.iter().any(|(_, it)| it.findings.iter().any(|finding| finding.severity >= least));
+    let worst = clusters.iter().filter_map(|(_, diagnosis)| diagnosis.severity()).max();
     match fail_on {
-        Some(least) if found(least) => FOUND,
+        Some(least) if worst >= Some(least) => FOUND,
+        Some(Severity::Info | Severity::Warning) if clusters.iter().any(|(_, it)| it.is_inconclusive()) => FAILED,
         // A check must not pass because the fault is in the part that was not read.
         Some(_) if stop_notices(&report.sources).next().is_some() || has_only_unrendered(report) => FAILED,
         _ => 0,

@@ -24,7 +24,7 @@
       fix:
         - create it or fix its pods
         - 创建它，或修复它的 Pod
-      check: kubectl get endpointslices{all}
+      check: kubectl get pods,endpointslices{all} -o wide
     - only: [not in_cluster]
       cause:
         - the name is private

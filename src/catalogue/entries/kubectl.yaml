@@ -2295,8 +2295,8 @@
     fix: '恢复 {service|该 Webhook} 背后的 Pod，或控制平面到这些 Pod 的连通性。只有在附加组件已永久移除时，才删除 Webhook 配置。'
   next:
     - run: 'kubectl get svc,endpointslices,pods -A'
-      en: whether the webhook's Service has ready endpoints
-      zh: Webhook 的 Service 是否有就绪的端点
+      en: whether the webhook's Service has endpoints, and whether their pods are ready
+      zh: Webhook 的 Service 是否有端点，以及这些 Pod 是否就绪
   samples:
     - 'Internal error occurred: failed calling webhook "validate.nginx.ingress.kubernetes.io": failed to call webhook: Post "https://ingress-nginx-controller-admission.ingress-nginx.svc:443/networking/v1/ingresses?timeout=10s": no endpoints available for service "ingress-nginx-controller-admission"'
 

@@ -822,7 +822,7 @@
     why: Service 的选择算符没有匹配任何 Pod，或者 Pod 未能启动或就绪探针失败。
     fix: 核对选择算符与 Pod 的标签，再检查未就绪的 Pod。
   next:
-    - kubectl get endpointslices -A
+    - kubectl get pods,endpointslices -A -o wide
   samples:
     - 'Skipping service: no endpoints found'
     - 'subset not found for shop/web'

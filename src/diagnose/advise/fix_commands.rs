@@ -54,15 +54,13 @@ fn how_to_roll_back(input: &Input<'_>, root: &Candidate, path: &FailingPath<'_>)
 fn how_to_run(cluster: &Cluster, change: &FixCommands) -> Option<Wording> {
     let line = cluster.graph.spec(&change.object).map(|spec| spec.span);
     let origin = line.and_then(|line| cluster.provenance.origin(line));
-    // The context of other outputs may have been chosen after this one was printed.
-    let may_be_elsewhere = cluster.name.is_some() && origin.is_some_and(|origin| origin.lacks_context)
-        || line.is_some_and(|line| cluster.provenance.may_be_of_other_cluster(line));
-    if may_be_elsewhere || change.commands.is_empty() || !change.commands.iter().all(Command::is_safe_to_suggest) {
+    if change.commands.is_empty() || !change.commands.iter().all(Command::is_safe_to_suggest) {
         return None;
     }
     let run = Wording::Change(change.commands.clone());
     Some(match origin.and_then(|origin| origin.typed.ssh_host.as_ref()) {
         Some(host) => run.then(&say!(run_on_host, host)),
+        None if !cluster.provenance.client.knows_cluster => run.then(&say!(fill_in_context)),
         None => run,
     })
 }

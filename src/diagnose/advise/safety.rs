@@ -2,12 +2,12 @@
 
 use crate::diagnose::hazard::{Hazard, Needs};
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::is_silent;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::advise_safety as texts;
 use crate::model::component::Certainty;
 use crate::model::health::Health;
 use crate::model::node::Node;
+use crate::model::node_trouble::is_silent;
 use crate::model::object_ref::NODE;
 use crate::model::unit::Activity;
 

@@ -68,7 +68,9 @@ fn own_state<'a>(
 ) -> Option<(&'static str, (&'a str, &'a str), &'a str)> {
     let id = statement.object.as_ref()?;
     if id.kind == Kind::Node {
-        return (state.0 != "Ready").then_some(("own-state", state, statement.text));
+        // The node still works.
+        let entry = if state.0 == "MaintenancePlanned" { "own-remark" } else { "own-state" };
+        return (state.0 != "Ready").then_some((entry, state, statement.text));
     }
     let object = cluster.others.get(id).filter(|_| id.kind.is_custom())?;
     let status = object.status();

@@ -12,7 +12,7 @@ const UNIX_FILTERS: [&str; 8] = ["grep", "head", "tail", "sort", "cut", "awk", "
 impl Command {
     /// `namespace` is that of the finding.
     pub(crate) fn for_user(mut self, cluster: &Cluster, namespace: Option<&str>) -> Self {
-        let client = &cluster.provenance.client;
+        let (client, is_change) = (&cluster.provenance.client, self.changes_cluster());
         if client.is_namespaced {
             self.limit_to(namespace.or(client.namespaces.first().map(String::as_str)));
         }
@@ -23,7 +23,24 @@ impl Command {
         if let Some(program) = &client.program {
             self.calls.iter_mut().for_each(|call| call.use_client(program));
         }
-        self.with_access(&cluster.access)
+        let mut access = cluster.access.clone();
+        if is_change && !client.knows_cluster {
+            // kubectl and Helm refuse the command until the user has filled this in.
+            access.retain(|(flag, _)| flag != "--context");
+            access.insert(0, ("--context".to_owned(), "CONTEXT".to_owned()));
+        }
+        self.with_access(&access)
+    }
+
+    /// `kubectl debug` alone only names a command. `kubectl config` and most verbs of Helm change local files.
+    fn changes_cluster(&self) -> bool {
+        let is_local = |call: &Call| match call.verb() {
+            verb if call.arguments().first() == Some(&"helm") => {
+                !matches!(verb, Some("install" | "upgrade" | "rollback" | "uninstall" | "test"))
+            }
+            verb => verb == Some("config"),
+        };
+        self.is_mutating() && self.words().nth(2).is_some() && !self.calls.iter().all(is_local)
     }
 
     /// Whether it pipes kubectl's output into a program that the user's shell lacks, and that does more than shorten it.

@@ -23,10 +23,12 @@ pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
     all().filter(|pod| pod.has_finished() && pod.deleted.is_none()).collect()
 }
 
+const LOOKUP_FAILURES: [&str; 2] = ["host-unknown", "dns-no-answer"];
 const SERVERS: [&str; 3] = ["coredns", "kube-dns", "openshift-dns"];
 
 /// The DNS servers, if all are shown and none is ready; otherwise empty.
-pub fn all_down(cluster: &Cluster) -> Vec<&Pod> {
+pub fn all_down<'a>(input: &Input<'a>) -> Vec<&'a Pod> {
+    let cluster = input.cluster;
     let pods = servers(cluster);
     let shown = pods.first().is_some_and(|pod| {
         let kind = crate::base::kind::Kind::Pod;
@@ -35,8 +37,9 @@ pub fn all_down(cluster: &Cluster) -> Vec<&Pod> {
         let alone = |it: &Listing| it.kind == kind && it.by.as_ref().is_some_and(named) && it.objects as usize == pods.len();
         cluster.scope.covering(&kind, pod.id.namespace.as_deref()).is_some() || cluster.scope.listings.iter().any(alone)
     });
-    // In the first two minutes they may still be starting.
-    let young = pods.iter().all(|pod| pod.age_secs.as_ref().is_some_and(|it| it.value < 120)) && !no_nodes(cluster);
+    // In the first two minutes they may still be starting, which excuses them until a lookup fails.
+    let has_victim = || LOOKUP_FAILURES.iter().any(|signature| input.logs_meaning(signature).next().is_some());
+    let young = pods.iter().all(|pod| pod.age_secs.as_ref().is_some_and(|it| it.value < 120)) && !no_nodes(cluster) && !has_victim();
     let down = shown && !young && pods.iter().all(|pod| pod.is_ready() == Some(false));
     if down { pods } else { Vec::new() }
 }
@@ -48,10 +51,7 @@ pub fn no_nodes(cluster: &Cluster) -> bool {
 
 /// A line of a pod's log that says that a name could not be resolved.
 pub fn lookup_failed<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
-    input
-        .logs_named(&pod.name)
-        .filter(|it| matches!(it.signature.as_str(), "host-unknown" | "dns-no-answer"))
-        .find(|it| is_from_pod(it, pod))
+    input.logs_named(&pod.name).filter(|it| LOOKUP_FAILURES.contains(&it.signature.as_str())).find(|it| is_from_pod(it, pod))
 }
 
 /// Whether a finding is about the failed lookup of a Service that exists. A headless Service has no address without a ready pod.

@@ -3,10 +3,10 @@
 use crate::base::span::Span;
 use crate::diagnose::families::service_log::is_up;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::is_silent;
 use crate::diagnose::texts::families_node_trouble as texts;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
+use crate::model::node_trouble::is_silent;
 use crate::model::object_ref::NODE;
 
 /// Nodes that only a kubelet log shows, if it repeats the line, with the last such line.

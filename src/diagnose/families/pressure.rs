@@ -2,9 +2,9 @@
 
 use crate::base::span::Span;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::kubelet_facts;
 use crate::diagnose::texts::families_pressure as texts;
 use crate::model::node::Node;
+use crate::model::node_trouble::kubelet_facts;
 use crate::model::object_ref::NODE;
 use crate::model::query::pods::{pod_line, pod_status};
 

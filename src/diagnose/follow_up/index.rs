@@ -1,40 +1,39 @@
 //! The findings of a diagnosis by object. Both diagnoses of a follow-up can have thousands.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::matcher::Matcher;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 
 pub(super) struct Index<'a> {
     pub diagnosis: &'a Diagnosis,
-    subjects: BTreeSet<(&'a str, &'a ObjectRef)>,
-    by_object: BTreeMap<&'a ObjectRef, Vec<(usize, &'a Finding)>>,
+    matcher: Matcher<'a>,
     /// The root of each effect.
     roots: BTreeMap<usize, usize>,
 }
 
 impl<'a> Index<'a> {
     pub(super) fn new(diagnosis: &'a Diagnosis) -> Self {
-        let mut by_object: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for (at, finding) in diagnosis.findings.iter().enumerate() {
-            for object in finding.objects() {
-                by_object.entry(object).or_default().push((at, finding));
-            }
-        }
-        let subjects = diagnosis.findings.iter().map(|it| (it.rule.as_str(), &it.subject)).collect();
         let roots = diagnosis.incidents.iter().flat_map(|it| it.effects.iter().map(|effect| (effect.finding, it.root))).collect();
-        Self { diagnosis, subjects, by_object, roots }
+        Self { diagnosis, matcher: Matcher::of_findings(&diagnosis.findings, WorkloadId::of), roots }
     }
 
-    /// Whether it has a finding with the same rule and subject.
-    pub(super) fn contains(&self, finding: &Finding) -> bool {
-        self.subjects.contains(&(finding.rule.as_str(), &finding.subject))
+    /// Its finding that is the same as one of the other diagnosis, with its index.
+    pub(super) fn counterpart(&self, other: &Finding) -> Option<(usize, &'a Finding)> {
+        let at = self.matcher.counterpart(&self.diagnosis.findings, other, WorkloadId::of)?;
+        Some((at, self.diagnosis.findings.get(at)?))
     }
 
-    /// The findings about an object, in order and with their indices.
-    pub(super) fn about(&self, object: &ObjectRef) -> impl Iterator<Item = (usize, &'a Finding)> + use<'_, 'a> {
-        self.by_object.get(object).into_iter().flatten().copied()
+    pub(super) fn contains(&self, other: &Finding) -> bool {
+        self.counterpart(other).is_some()
+    }
+
+    /// The findings about an object or its workload, with their indices.
+    pub(super) fn about<'s>(&'s self, object: &'s ObjectRef) -> impl Iterator<Item = (usize, &'s Finding)> {
+        self.matcher.about(WorkloadId::of(object)).filter_map(|at| Some((at, self.diagnosis.findings.get(at)?)))
     }
 
     /// The root of the incident in which a finding is an effect.

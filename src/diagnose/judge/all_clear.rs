@@ -8,12 +8,15 @@ use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::families::dns::no_nodes;
+use crate::diagnose::families::log_findings::NO_LOG;
 use crate::diagnose::families::reported::is_failed_check;
 use crate::diagnose::families::termination::out_of_memory;
 use crate::diagnose::families::wiring::{can_be_described, describe, described, manifests};
 use crate::diagnose::gate::is_of_collector;
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::errors::continuing;
+use crate::diagnose::judge::unproved::{log_without_success, unjudged};
+use crate::diagnose::judge::waits::{is_young_wait, passing_pods};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
@@ -44,12 +47,16 @@ pub(crate) enum Doubt {
     Event(ObjectRef, Wording),
     /// The last requests in a log have failed.
     Requests(Wording),
+    /// The first lines of something that no format reads. A file has none.
+    Unjudged(Vec<Span>, Wording),
 }
 
 /// Whom a doubt is about.
 pub(in crate::diagnose) enum Doubted {
     Users,
     Object(ObjectRef),
+    /// The output that begins at this line, which may be about anything.
+    Output(Span),
 }
 
 impl Doubt {
@@ -61,8 +68,14 @@ impl Doubt {
             }
             Self::Object(id, _) | Self::Event(id, _) => Some(Doubted::Object(id.clone())),
             Self::Requests(_) => Some(Doubted::Users),
+            Self::Unjudged(lines, _) => lines.first().copied().map(Doubted::Output),
             Self::Own(_) => None,
         }
+    }
+
+    /// The unjudged lines that the answer quotes.
+    pub(in crate::diagnose) fn lines(&self) -> &[Span] {
+        if let Self::Unjudged(lines, _) = self { lines } else { &[] }
     }
 }
 
@@ -76,7 +89,7 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
         return (Some(Limit::NotCollected), None);
     }
     if let Some(alert) = ranked.candidates.iter().position(|note| note.has_tag(Tag::Alert)).filter(|_| !ranked.has_incidents) {
-        return (Some(Limit::Unsettled), Some(Doubt::Note(alert)));
+        return (Some(Limit::Unjudged), Some(Doubt::Note(alert)));
     }
     if cluster.provenance.unread_lines > 0 {
         return (Some(Limit::PartlyRead), None);
@@ -91,33 +104,45 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
     }
     // Beside an incident, a doubt adds nothing.
     if !ranked.has_incidents
-        && let Some(doubt) = unsettled(ranked, unconfirmed)
+        && let Some((limit, doubt)) = unsettled(ranked, unconfirmed)
     {
-        return (Some(Limit::Unsettled), Some(doubt));
+        return (Some(limit), Some(doubt));
     }
     let is_checked = manifests(cluster).any(|it| !it.is_partial);
     if !has_positive_sign(ranked) {
         return (Some(if is_checked { Limit::OnlyManifests } else { Limit::NoState }), None);
     }
-    let n = unconfirmed.len();
-    (None, (n > 0).then(|| Doubt::Own(say!(no_fault_but, n))))
+    if !unconfirmed.is_empty() {
+        return (None, Some(Doubt::Own(say!(no_fault_but, n = unconfirmed.len()))));
+    }
+    let n = if ranked.has_incidents { 0 } else { passing_pods(cluster).len() };
+    (None, (n > 0).then(|| Doubt::Own(say!(no_fault_while, n))))
 }
 
-fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<Doubt> {
-    stalled_work(ranked)
-        .map(Doubt::Note)
-        .or_else(|| open_warning(ranked))
-        .or_else(|| unsettled_object(ranked))
-        .or_else(|| {
-            (no_nodes(ranked.input) && !ranked.input.pods.values().any(|pod| pod.is_ready() == Some(true)))
-                .then(|| Doubt::Own(say!(has_no_nodes)))
-        })
-        .or_else(|| unsettled_resource(ranked, unconfirmed))
-        .or_else(|| last_requests_failed(ranked))
-        .or_else(|| just_restarted(ranked))
-        .or_else(|| rare_route(ranked.input))
-        .or_else(|| ranked.candidates.iter().position(|note| note.may_be_needed).map(Doubt::Note))
-        .or_else(|| dump_without_application(ranked.input))
+/// The first doubt that leaves a fault open, or else the first about a note or a wait.
+fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<(Limit, Doubt)> {
+    let input = ranked.input;
+    let open = |doubt: Doubt| (Limit::Unjudged, doubt);
+    let unless_noted = |doubt: Doubt| (if matches!(doubt, Doubt::Note(_)) { Limit::Unsettled } else { Limit::Unjudged }, doubt);
+    let lacks_nodes = no_nodes(input) && !input.pods.values().any(|pod| pod.is_ready() == Some(true));
+    let of_rules = ranked.candidates.iter().enumerate().filter_map(|(at, note)| Some((note.rule?.limit?, Doubt::Note(at))));
+    let mut all = Vec::new();
+    all.extend(stalled_work(ranked).map(Doubt::Note).map(open));
+    all.extend(open_warning(ranked).map(unless_noted));
+    all.extend(unsettled_object(ranked));
+    all.extend(lacks_nodes.then(|| open(Doubt::Own(say!(has_no_nodes)))));
+    all.extend(unsettled_resource(ranked, unconfirmed).map(unless_noted));
+    all.extend(last_requests_failed(ranked).or_else(|| just_restarted(ranked)).map(open));
+    all.extend(of_rules);
+    all.extend(rare_route(input).map(|doubt| (Limit::Unsettled, doubt)));
+    all.extend(ranked.candidates.iter().position(|note| note.may_be_needed).map(|at| (Limit::Unsettled, Doubt::Note(at))));
+    all.extend(dump_without_application(input).map(open));
+    // Without a good state, the answer already says that the text is not enough.
+    if has_positive_sign(ranked) {
+        all.extend(log_without_success(ranked).map(open));
+        all.extend(unjudged(input, all.is_empty()).map(open));
+    }
+    all.into_iter().min_by_key(|(limit, _)| *limit != Limit::Unjudged)
 }
 
 fn rare_route(input: &Input<'_>) -> Option<Doubt> {
@@ -272,7 +297,9 @@ fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
         }
         let is_chosen = !message.is_collected() && !collections.contains(&message.statement.span.source);
         let is_healthy = object.is_some_and(|id| cluster.health(id) == Health::Healthy);
-        (harm != Some(Harm::None) || (is_chosen && !is_healthy)) && !object.is_some_and(|id| is_of_collector(cluster, id))
+        // Every cluster has events such as a Job that was started by hand.
+        let is_minor = harm == Some(Harm::Info) && !is_chosen && object.is_some_and(|id| cluster.health(id) != Health::Harmed);
+        ((harm != Some(Harm::None) && !is_minor) || (is_chosen && !is_healthy)) && !object.is_some_and(|id| is_of_collector(cluster, id))
     };
     let mut messages = ranked.input.messages.iter().enumerate();
     let (at, message) = messages.rfind(|(at, message)| message.may_continue() && !dismissed.contains(at) && matters(message))?;
@@ -286,12 +313,15 @@ fn open_warning(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     })
 }
 
-/// A pod, node or workload that has a state, but not a good one.
-fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
+/// A pod, node or workload that has a state, but not a good one. One that is merely young comes last.
+fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<(Limit, Doubt)> {
     let cluster = ranked.input.cluster;
     let dismissed: BTreeSet<_> = ranked.dismissed.iter().flat_map(|(it, _)| it.wholes(cluster)).collect();
-    let is_harmed =
-        |id: &&ObjectRef| cluster.health(id) == Health::Harmed && !is_leftover_pod(cluster, id) && !is_of_collector(cluster, id);
+    let (passing, within) = (passing_pods(cluster), NewerOutputs::within(cluster));
+    let is_harmed = |id: &&ObjectRef| {
+        let is_excused = || is_leftover_pod(cluster, id) || is_of_collector(cluster, id) || end_of_run(id, &within).is_some();
+        cluster.health(id) == Health::Harmed && !passing.contains(id) && !is_excused()
+    };
     // A row of `kubectl get nodes` has a version, and so must have a state.
     let nodes = cluster.nodes.values().filter(|it| it.is_ready().map_or(it.version.is_some() && it.age_secs.is_some(), |ready| !ready));
     let is_workload = |kind: &Kind| {
@@ -299,13 +329,25 @@ fn unsettled_object(ranked: &Ranked<'_, '_>) -> Option<Doubt> {
     };
     let workloads = cluster.others.keys().filter(|id| is_workload(&id.kind));
     let harmed = cluster.noteworthy_pods().map(|it| &it.id).chain(workloads).filter(is_harmed);
+    let waiting: BTreeSet<ObjectRef> =
+        cluster.noteworthy_pods().filter(|pod| is_young_wait(pod)).map(|pod| whole_of(cluster, &pod.id)).collect();
+    // The revision of a good rollout lacks its pod for a moment.
+    let rolling: BTreeSet<ObjectRef> = passing.iter().map(|pod| whole_of(cluster, pod)).collect();
+    let is_waiting = |id: &ObjectRef| cluster.pods.get(id).map_or_else(|| waiting.contains(&whole_of(cluster, id)), is_young_wait);
     let id = nodes
         .map(|it| &it.id)
-        .chain(harmed)
-        .find(|id| !dismissed.contains(&whole_of(cluster, id)) && !ranked.outdated.objects.contains(*id))?;
-    let mut notes = ranked.candidates.iter().enumerate().filter(|(_, it)| !it.is_posture());
+        .chain(harmed.filter(|id| id.kind == Kind::Pod || !rolling.contains(&whole_of(cluster, id))))
+        .filter(|id| !dismissed.contains(&whole_of(cluster, id)) && !ranked.outdated.objects.contains(*id))
+        .min_by_key(|id| is_waiting(id))?;
+    let mut notes = ranked.candidates.iter().enumerate().filter(|(_, it)| !it.is_posture() && !is_trivial(it));
     let note = notes.find(|(_, it)| it.objects().any(|own| own == id) && (it.subject.kind != Kind::Cluster || id.kind != Kind::Node));
-    Some(note.map_or_else(|| Doubt::Object(id.clone(), state_in_words(cluster, id)), |(at, _)| Doubt::Note(at)))
+    let limit = if note.is_some() || is_waiting(id) { Limit::Unsettled } else { Limit::Unjudged };
+    Some((limit, note.map_or_else(|| Doubt::Object(id.clone(), state_in_words(cluster, id)), |(at, _)| Doubt::Note(at))))
+}
+
+/// Such a note says nothing about the state of its object.
+fn is_trivial(note: &Candidate) -> bool {
+    note.chain().is_some_and(|chain| chain.harm() == Harm::None) || NO_LOG.contains(&note.id)
 }
 
 fn continuing_errors(ranked: &Ranked<'_, '_>) -> Option<Wording> {

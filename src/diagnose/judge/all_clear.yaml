@@ -12,6 +12,7 @@ en:
   resource_state: '{object} is not known to be healthy: {field} is {value}'
   resource_unknown: The status of {object} does not show whether it is healthy
   no_fault_but: No fault found, but {n} custom ‹resource is|resources are› not known to be healthy
+  no_fault_while: No fault found, while {n} ‹pod is|pods are› starting or stopping
   just_restarted: '{object} has restarted {count} times, and has not yet run long enough to count as recovered'
   last_requests_failed: The last requests to {object} failed with HTTP {status}
   no_ready_replica: '{object} has no ready replica'
@@ -21,6 +22,7 @@ en:
   dump_without_application: 'This dump has no application, only the pods of kube-system'
   has_no_nodes: The cluster has no nodes
 zh:
+  no_fault_while: 没有发现故障，有 {n} 个 Pod 正在启动或停止
   no_ready_replica: '{object} 没有就绪的副本'
   status_outdated: '{object} 的状态已过时：它描述的是第 {observed} 代，而 spec 已是第 {current} 代'
   last_requests_failed: 发往 {object} 的最后几个请求失败（HTTP {status}）

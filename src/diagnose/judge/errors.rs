@@ -12,7 +12,9 @@ use crate::diagnose::gate::is_of_collector;
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::all_clear::stalled_work;
 use crate::diagnose::read::Message;
+use crate::diagnose::read::Record;
 use crate::diagnose::read::innermost_error::headline;
+use crate::diagnose::read::standing::background::successes_beside;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::model::statement::Carrier;
 
@@ -38,7 +40,9 @@ impl ErrorGroup<'_> {
 pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
     let unknown = || unquoted(ranked).filter(|it| it.chain.is_none() && it.is_open() && !it.statement.text.trim().is_empty());
     // Every healthy program in a bundle logs some error now and then.
-    let is_ordinary = |it: &Message<'_>| it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && it.is_collected();
+    let is_ordinary = |it: &Message<'_>| {
+        it.standing == Standing::Recurring && it.statement.carrier == Carrier::Log && (it.is_collected() || is_background(ranked, it))
+    };
     let mut groups =
         by_template(unknown().filter(|it| it.statement.is_loud() && !is_ordinary(it) && !it.statement.text.eq_ignore_ascii_case("false")));
     groups.extend(continuing(ranked).map(|message| (message, message.statement.count)));
@@ -56,13 +60,19 @@ pub(super) fn unexplained<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
 pub(super) fn continuing<'a>(ranked: &Ranked<'a, '_>) -> impl Iterator<Item = &'a Message<'a>> + use<'a> {
     let dismissed: BTreeSet<usize> = ranked.dismissed.iter().flat_map(|(candidate, _)| &candidate.messages).copied().collect();
     let messages = if ranked.has_incidents || stalled_work(ranked).is_some() { &[] } else { ranked.input.messages.as_slice() };
-    let cluster = ranked.input.cluster;
-    let matters = move |message: &Message<'_>| !message.statement.object.as_ref().is_some_and(|id| is_of_collector(cluster, id));
+    let input = ranked.input;
+    let matters = move |message: &Message<'_>| {
+        !message.statement.object.as_ref().is_some_and(|id| is_of_collector(input, id)) && successes_beside(input, message).is_none()
+    };
     messages
         .iter()
         .enumerate()
         .filter(move |(at, message)| message.continues && !dismissed.contains(at) && matters(message))
         .map(|(_, message)| message)
+}
+
+fn is_background(ranked: &Ranked<'_, '_>, message: &Message<'_>) -> bool {
+    !ranked.has_incidents && message.continues && successes_beside(ranked.input, message).is_some()
 }
 
 /// The resolved errors, the most frequent first, each kind once.
@@ -71,6 +81,7 @@ pub(super) fn history<'a>(ranked: &Ranked<'a, '_>) -> Vec<ErrorGroup<'a>> {
         |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
     let mut groups = by_template(
         unquoted(ranked)
+            .filter(|it| !matches!(it.record, Record::Log(fact) if fact.replaces_log()))
             .filter(|it| !it.is_open() && !it.continues && it.standing != Standing::Resolved(Resolution::Background) && is_error(it)),
     );
     groups.order_by_key(|(it, count)| (Reverse(*count), it.statement.text));

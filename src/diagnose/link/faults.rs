@@ -225,7 +225,7 @@ impl<'a> Faults<'a> {
 
     /// A pod on a silent node keeps the readiness that was last reported.
     pub(super) fn is_serving(&self, pod: &Pod) -> bool {
-        pod.is_ready() == Some(true) && !on_lost_node(self.input, pod)
+        self.input.is_serving(pod) == Some(true)
     }
 }
 

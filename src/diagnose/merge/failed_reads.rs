@@ -14,6 +14,7 @@ const MAX_SLIPS: usize = 50;
 /// `earlier` has a line of each earlier incident.
 pub(in crate::diagnose) fn set_aside(input: &mut Input<'_>, candidates: &mut Vec<Candidate>, mut earlier: impl Iterator<Item = Span>) {
     let cluster = input.cluster;
+    remove(input, candidates, &cluster.corrected_execs().into_iter().collect(), Resolution::Superseded);
     let lines: BTreeSet<Span> = cluster.failed_reads().map(|(message, _)| message.span).collect();
     if lines.is_empty() {
         return;

@@ -2,6 +2,7 @@
 
 pub(super) mod api_server;
 pub(super) mod attempts;
+pub(crate) mod background;
 pub(crate) mod calls;
 pub(super) mod complaints;
 mod contradiction;

@@ -75,7 +75,7 @@ fn target(command: &CommandLine) -> Option<ObjectRef> {
 }
 
 /// A manifest or a chart can hold any object but a node.
-fn may_change(change: &CommandLine, id: &ObjectRef) -> bool {
+pub(super) fn may_change(change: &CommandLine, id: &ObjectRef) -> bool {
     if !may_be_same_namespace(change.option("namespace"), id.namespace.as_deref()) {
         return false;
     }

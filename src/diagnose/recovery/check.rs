@@ -5,7 +5,8 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::wiring::{can_be_described, list};
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::prelude::*;
-use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
+use crate::diagnose::recovery::failure::{Failure, Needs, failures_of, writer_of};
+use crate::diagnose::recovery::gate::needs_work;
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::texts::recovery_check as texts;
 use crate::model::identity::whole_of;
@@ -46,7 +47,7 @@ impl Check {
     }
 }
 
-/// Stores the check of each incident with its root.
+/// Stores the check of each incident with its root, and that of an unexplained error with the diagnosis.
 pub(in crate::diagnose) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     let later = cluster.provenance.earlier.last().map(|state| NewerOutputs::new(&state.cluster, cluster, |line| state.precedes(line)));
     for incident in &diagnosis.incidents {
@@ -58,6 +59,12 @@ pub(in crate::diagnose) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnos
         let Some(root) = diagnosis.findings.get_mut(incident.root) else { continue };
         let later = later.as_ref().filter(|later| !root.evidence.iter().any(|line| (later.has)(line.span)));
         check(cluster, root, needs.cause.iter().chain(needs.requests.first()).map(|failure| (failure, false)), later).store_in(root);
+    }
+    if let Some(error) = diagnosis.unexplained.first().filter(|_| diagnosis.incidents.is_empty()) {
+        let line = error.evidence.span;
+        let writer = cluster.log_around(line).and_then(|log| writer_of(cluster, log));
+        let suggestion = writer.map(|pod| read_log(cluster, &pod)).or_else(|| rerun(cluster.provenance.origin(line)?));
+        diagnosis.check.extend(suggestion.and_then(|suggestion| suggestion.fitted(cluster, None)));
     }
 }
 
@@ -71,7 +78,13 @@ pub(super) fn check<'f, 'a: 'f>(
     let (over, open): (Vec<_>, Vec<_>) = failures.partition(|(_, is_over)| *is_over);
     let mut check = Check::default();
     for (failure, is_over) in open.into_iter().take(MAX_OBJECTS).chain(over.into_iter().take(MAX_OBJECTS)) {
-        for output in failure.row().0 {
+        let mut outputs = failure.row().0;
+        if let Failure::Start(pod) | Failure::Crash(pod) = failure
+            && later.is_some_and(|later| needs_work(failure, later))
+        {
+            outputs.push(Output::Log(&pod.id));
+        }
+        for output in outputs {
             // Beside a log, the list only has to show which pods there are.
             let is_listed =
                 matches!(output, Output::Pods(pod) if failure.writer().is_some() && later.is_some_and(|later| later.has_list_of(pod)));

@@ -3,35 +3,23 @@
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::outcome::Outcome;
 use crate::diagnose::recovery::State;
 use crate::diagnose::recovery::failure::{Failure, Needs};
-use crate::diagnose::recovery::proof::{NewerOutputs, Outcome};
+use crate::diagnose::recovery::gate::objection;
+use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::model::object_ref::ObjectRef;
 
-pub(super) type Tested<'a> = (Failure<'a>, Outcome);
+pub(super) type Tested<'a> = (Failure<'a>, TestResult);
 
-/// What the newer outputs show about a fault.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Case {
-    FailsAgain,
-    Proved,
-    Vanished,
-    OnlyRestarted,
-    /// No output could show its end.
-    Untestable,
-    /// Its objects were changed and look well, but the proof is missing.
-    Changed,
-    Unchanged,
-}
-
-impl Case {
+impl State {
     /// `None` if the fault is open.
-    pub(crate) const fn state(self) -> Option<State> {
-        match self {
-            Self::FailsAgain | Self::OnlyRestarted | Self::Untestable | Self::Unchanged => None,
-            Self::Changed => Some(State::Unconfirmed),
-            Self::Vanished => Some(State::Gone),
-            Self::Proved => Some(State::Resolved),
+    pub(super) const fn after(outcome: Outcome) -> Option<Self> {
+        match outcome {
+            Outcome::Unconfirmed => Some(Self::Unconfirmed),
+            Outcome::Gone => Some(Self::Gone),
+            Outcome::Resolved => Some(Self::Resolved),
+            _ => None,
         }
     }
 }
@@ -49,25 +37,25 @@ pub(super) struct Signs {
 }
 
 /// The first case that applies.
-pub(super) fn decide(cause: &[Tested<'_>], signs: &Signs) -> Case {
-    let is_gone = |(_, outcome): &Tested<'_>| matches!(outcome, Outcome::Gone(_));
+pub(super) fn decide(cause: &[Tested<'_>], signs: &Signs) -> Outcome {
+    let is_gone = |(_, outcome): &Tested<'_>| matches!(outcome, TestResult::Gone(_));
     let has_vanished = cause.iter().any(is_gone) && cause.iter().all(|tested| is_gone(tested) || tested.1.works());
     let cases = [
-        (Case::FailsAgain, result(cause) == Some(false)),
-        (Case::Proved, result(cause) == Some(true) && !signs.has_weak_proof),
-        (Case::Proved, signs.are_requests_served && (cause.is_empty() || has_vanished)),
-        (Case::Vanished, has_vanished),
-        (Case::OnlyRestarted, signs.was_only_restarted),
-        (Case::Untestable, cause.is_empty()),
-        (Case::FailsAgain, signs.is_seen_again),
-        (Case::Changed, signs.was_changed),
+        (Outcome::Unchanged, result(cause) == Some(false)),
+        (Outcome::Resolved, result(cause) == Some(true) && !signs.has_weak_proof),
+        (Outcome::Resolved, signs.are_requests_served && (cause.is_empty() || has_vanished)),
+        (Outcome::Gone, has_vanished),
+        (Outcome::NotShown, signs.was_only_restarted || cause.is_empty()),
+        (Outcome::Unchanged, signs.is_seen_again),
+        (Outcome::Unconfirmed, signs.was_changed),
     ];
-    cases.into_iter().find(|(_, applies)| *applies).map_or(Case::Unchanged, |(case, _)| case)
+    cases.into_iter().find(|(_, applies)| *applies).map_or(Outcome::NotShown, |(case, _)| case)
 }
 
-/// For a finding that a separate, newer text does not have.
-pub(crate) fn decide_alone(finding: &Finding, later: &NewerOutputs<'_>) -> Case {
-    decide(&test(Needs::new(later.then, std::iter::once(finding), usize::MAX).cause, later), &Signs::default())
+/// For a finding that a separate, newer text does not have. `None` if no output could show its end.
+pub(crate) fn decide_alone(finding: &Finding, later: &NewerOutputs<'_>) -> Option<Outcome> {
+    let cause = test(Needs::new(later.then, std::iter::once(finding), usize::MAX).cause, later);
+    (!cause.is_empty()).then(|| decide(&cause, &Signs::default()))
 }
 
 /// The line that shows that a run's failure had ended before the first output.
@@ -77,18 +65,25 @@ pub(crate) fn end_of_run(run: &ObjectRef, within: &NewerOutputs<'_>) -> Option<S
     }
     let cause = test(vec![Failure::Run(run.clone())], within);
     match (decide(&cause, &Signs::default()), &cause[..]) {
-        (Case::Proved, [(_, Outcome::Works(line, _))]) => Some(*line),
+        (Outcome::Resolved, [(_, TestResult::Works(line, _))]) => Some(*line),
         _ => None,
     }
 }
 
+/// Every proof passes through the gate here.
 pub(super) fn test<'a>(failures: Vec<Failure<'a>>, later: &NewerOutputs<'_>) -> Vec<Tested<'a>> {
-    failures.into_iter().map(|failure| (failure.clone(), failure.test(later))).collect()
+    let mut tested = Vec::new();
+    for failure in failures {
+        let result = failure.test(later);
+        let objection = if result.works() { objection(&failure, later) } else { None };
+        tested.push((failure, objection.map_or(result, TestResult::Unproved)));
+    }
+    tested
 }
 
 /// `Some(false)` if any fails again, and `Some(true)` if all work.
 pub(super) fn result(tests: &[Tested<'_>]) -> Option<bool> {
-    if tests.iter().any(|(_, outcome)| matches!(outcome, Outcome::Fails)) {
+    if tests.iter().any(|(_, outcome)| matches!(outcome, TestResult::Fails)) {
         return Some(false);
     }
     (!tests.is_empty() && tests.iter().all(|(_, outcome)| outcome.works())).then_some(true)

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::Span;
+use crate::base::strings::{scheduled_run, split_last_part};
 use crate::base::time::HOUR_SECS;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::prelude::*;
@@ -11,7 +12,7 @@ use crate::diagnose::read::standing::is_old;
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::check::Output;
 use crate::diagnose::recovery::proof::runs::has_succeeded;
-use crate::diagnose::recovery::proof::{NewerOutputs, Outcome};
+use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, runs_pods, whole_of};
 use crate::model::log_fact::LogText;
@@ -26,7 +27,7 @@ const FIRST_BACK_OFF_SECS: i64 = 10;
 /// Other programs that send a request and print its result.
 const CLIENTS: [&str; 7] = ["curl", "wget", "nc", "nslookup", "dig", "helm", "etcdctl"];
 
-type Test<'a> = Box<dyn Fn(&NewerOutputs<'_>) -> Outcome + 'a>;
+type Test<'a> = Box<dyn Fn(&NewerOutputs<'_>) -> TestResult + 'a>;
 
 #[derive(Clone)]
 pub(super) enum Failure<'a> {
@@ -66,7 +67,7 @@ impl Failure<'_> {
         }
     }
 
-    pub(super) fn test(&self, later: &NewerOutputs<'_>) -> Outcome {
+    pub(super) fn test(&self, later: &NewerOutputs<'_>) -> TestResult {
         self.row().1(later)
     }
 
@@ -112,6 +113,8 @@ pub(super) fn failures_of<'a>(cluster: &'a Cluster, finding: &Finding, limit: us
         && cluster.messages.iter().any(|message| message.span.has_line(line) && message.text.contains("\" not found"))
         && cluster.provenance.origin(line).is_some_and(|origin| origin.typed.is_read());
     match (logged, cluster.provenance.origin(line)) {
+        // The log of a run that has ended can never change.
+        (Some((pod, _)), _) if let Some(job) = scheduled_job(&pod) => vec![Failure::Run(job)],
         (Some((pod, log)), _) => vec![Failure::Logged(pod, log, line)],
         _ if finding.has_tag(Tag::WrongCommand) || is_wrong_name => Vec::new(),
         (_, Some(origin)) if is_error && (finding.has_tag(Tag::BlocksKubectl) || finding.has_tag(Tag::BlocksApi)) => {
@@ -125,8 +128,14 @@ pub(super) fn failures_of<'a>(cluster: &'a Cluster, finding: &Finding, limit: us
     }
 }
 
+/// The Job of a pod that a `CronJob` has started.
+fn scheduled_job(pod: &ObjectRef) -> Option<ObjectRef> {
+    let (job, _) = split_last_part(&pod.name).filter(|(job, _)| scheduled_run(job).is_some())?;
+    Some(ObjectRef { kind: Kind::Job, namespace: pod.namespace.clone(), name: job.to_owned() })
+}
+
 /// Whether a command's output is its own short result. An installer's output without an error may only have been cut.
-pub(crate) fn is_answer(origin: &Origin) -> bool {
+fn is_answer(origin: &Origin) -> bool {
     let command = &origin.typed;
     if !command.is_kubectl() {
         return CLIENTS.contains(&command.program.as_str());

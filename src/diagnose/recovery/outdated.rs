@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use crate::base::span::Span;
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::matcher::Matcher;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::recovery::EarlierIncident;
 use crate::diagnose::recovery::proof::NewerOutputs;
-use crate::diagnose::recovery::review::{Alarms, Present, Reviewed};
+use crate::diagnose::recovery::review::{Present, Reviewed};
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, backends};
 
@@ -32,12 +33,12 @@ pub(in crate::diagnose) fn review<'a>(
 ) -> (Vec<Reviewed<'a>>, Outdated) {
     let (mut all, mut outdated) = (Vec::new(), Outdated::default());
     let members = earlier.iter().flat_map(EarlierIncident::members);
-    let known = &members.map(|member| (member.rule.as_str(), WorkloadId::of(&member.subject))).collect();
+    let known = &Matcher::of_findings(members, WorkloadId::of);
     let current = || candidates.iter().enumerate().filter(|(_, candidate)| candidate.is_alarm() && !earlier.is_empty());
-    let mut alarms = Alarms::new();
+    let mut alarms = Matcher::default();
     for (at, alarm) in current() {
         for id in alarm.objects() {
-            alarms.entry(WorkloadId::of(id)).or_default().insert(at, alarm);
+            alarms.add(at, alarm.id, id, WorkloadId::of(id));
         }
     }
     // The alarms of the faults that go on stay, even if a repair concerns their objects.
@@ -47,7 +48,7 @@ pub(in crate::diagnose) fn review<'a>(
         let changed = input.changes.iter().filter(|change| change.object.kind != Kind::Pod && state.precedes(change.to.span));
         let changed = changed.map(|change| WorkloadId::of(&change.object)).collect();
         let later = NewerOutputs::new(&state.cluster, input.cluster, |line| state.precedes(line));
-        let present = Present { input, later, alarms: &alarms, changed, known };
+        let present = Present { input, later, candidates, alarms: &alarms, changed, known };
         let mut reviewed = Vec::new();
         for incident in incidents {
             let review = present.review(incident);
@@ -60,6 +61,14 @@ pub(in crate::diagnose) fn review<'a>(
         }
         outdated.add(&present, &reviewed);
         outdated.alarms.extend(current().filter(|(_, alarm)| has_only_aged(&present, alarm)).map(|(at, _)| at));
+        if reviewed.iter().any(|incident| incident.state.is_some()) {
+            // The repair has replaced the pods that these requests went to, so that they seem to have another backend.
+            let is_old = |alarm: &Candidate| alarm.has_tag(Tag::FailsRequests) && !present.is_known(alarm) && !present.is_seen_again(alarm);
+            for (at, alarm) in current().filter(|(_, alarm)| is_old(alarm)) {
+                outdated.alarms.insert(at);
+                outdated.requests.extend(alarm.evidence.iter().map(|line| line.span));
+            }
+        }
         all.extend(reviewed);
     }
     // A reported symptom goes with the incident that has explained it.
@@ -95,7 +104,8 @@ impl Outdated {
             concerned.extend(earlier.incident.affected.iter().map(WorkloadId::of));
         }
         let is_concerned = |id: &ObjectRef| WorkloadId::of(id).is_in(&concerned);
-        let alarms = concerned.iter().flat_map(|workload| workload.values_in(present.alarms)).flatten();
+        let alarms =
+            concerned.iter().flat_map(|workload| present.alarms.about(*workload)).filter_map(|at| Some((at, present.candidates.get(at)?)));
         // A newer log repeats the errors of an older one, and only the failed requests of that make them look harmful.
         let are_outages_old = !input.outages.is_empty() && !input.outages.iter().any(|outage| present.has_newer_requests(outage));
         let is_repeated = |alarm: &Candidate| {

@@ -22,7 +22,7 @@ use crate::model::scope::Listing;
 /// The parts of an object that a user edits.
 const DECLARED: [&str; 6] = ["spec", "data", "rules", "subjects", "metadata.annotations", "metadata.labels"];
 
-pub(super) enum Outcome {
+pub(super) enum TestResult {
     /// The line that proves it, and what that shows.
     Works(Span, Wording),
     /// A newer output shows the failure again.
@@ -33,7 +33,7 @@ pub(super) enum Outcome {
     Unproved(Wording),
 }
 
-impl Outcome {
+impl TestResult {
     pub(super) const fn works(&self) -> bool {
         matches!(self, Self::Works(..))
     }
@@ -51,6 +51,7 @@ pub(crate) struct NewerOutputs<'a> {
     runs: OnceCell<BTreeMap<Option<String>, Vec<commands::Run<'a>>>>,
     completed: OnceCell<runs::Completed>,
     restarts: OnceCell<Restarts<'a>>,
+    shares_object: OnceCell<bool>,
 }
 
 impl<'a> NewerOutputs<'a> {
@@ -63,6 +64,7 @@ impl<'a> NewerOutputs<'a> {
             runs: OnceCell::new(),
             completed: OnceCell::new(),
             restarts: OnceCell::new(),
+            shares_object: OnceCell::new(),
         }
     }
 
@@ -78,6 +80,14 @@ impl<'a> NewerOutputs<'a> {
     /// The newer line that names an object.
     pub(super) fn sighting(&self, id: &ObjectRef) -> Option<Span> {
         self.now.sightings(id).iter().copied().rfind(|line| (self.has)(*line))
+    }
+
+    /// Whether they show any object of the earlier state.
+    pub(super) fn shares_object(&self) -> bool {
+        *self.shares_object.get_or_init(|| {
+            let nodes = self.then.nodes.values().map(|node| &node.id);
+            self.then.pods.keys().chain(nodes).chain(self.then.others.keys()).any(|id| self.sighting(id).is_some())
+        })
     }
 
     /// The current pods of a workload, or of a pod's workload. One of the two states may lack the namespace.
@@ -124,7 +134,7 @@ impl<'a> NewerOutputs<'a> {
     }
 
     /// The newer healthy pods of a workload, if none of its pods still fails.
-    fn healthy_pods(&self, id: &ObjectRef) -> Result<Vec<&'a Pod>, Outcome> {
+    fn healthy_pods(&self, id: &ObjectRef) -> Result<Vec<&'a Pod>, TestResult> {
         let pods = self.pods(id);
         if pods.is_empty() {
             return Err(self.absence(id));
@@ -140,33 +150,37 @@ impl<'a> NewerOutputs<'a> {
             if !is_leaving && !is_replaced {
                 let is_starting = !self.then.pods.contains_key(&pod.id) && !pod.has_restarted() && !pod.state().is_failing();
                 let fails = self.sighting(&pod.id).is_some() && !is_starting && pod.state() != PodState::Creating;
-                return Err(if fails { Outcome::Fails } else { Outcome::Unproved(say!(lacks_pods, name = WorkloadId::of(id).name())) });
+                return Err(if fails {
+                    TestResult::Fails
+                } else {
+                    TestResult::Unproved(say!(lacks_pods, name = WorkloadId::of(id).name()))
+                });
             }
         }
         // A pod that had been replaced already, such as an evicted one, is not repaired by printing its replacement again.
         if self.now.pods.get(id).is_some_and(Pod::has_finished) && self.then.pods.get(id).is_some_and(Pod::has_finished) {
             healthy.retain(|pod| !self.then.pods.contains_key(&pod.id) || self.then.health(&pod.id) != Health::Healthy);
         }
-        if healthy.is_empty() { Err(Outcome::Unproved(say!(lacks_pods, name = WorkloadId::of(id).name()))) } else { Ok(healthy) }
+        if healthy.is_empty() { Err(TestResult::Unproved(say!(lacks_pods, name = WorkloadId::of(id).name()))) } else { Ok(healthy) }
     }
 
-    fn absence(&self, id: &ObjectRef) -> Outcome {
+    fn absence(&self, id: &ObjectRef) -> TestResult {
         let would_show = |list: &Listing| list.complete && (self.has)(list.span) && list.reach.may_cover(id.namespace.as_deref());
         match self.now.scope.last_list(&id.kind, would_show).filter(|_| is_shown(self.then, id)) {
-            Some(list) => Outcome::Gone(list.span),
-            None => Outcome::Unproved(say!(lacks_object, kind = id.kind.name(), name = id.name)),
+            Some(list) => TestResult::Gone(list.span),
+            None => TestResult::Unproved(say!(lacks_object, kind = id.kind.name(), name = id.name)),
         }
     }
 
-    pub(super) fn has_ready_pods(&self, id: &ObjectRef) -> Outcome {
+    pub(super) fn has_ready_pods(&self, id: &ObjectRef) -> TestResult {
         let pods = match self.healthy_pods(id) {
             Ok(pods) => pods,
             Err(outcome) => return outcome,
         };
         let (name, line) = (WorkloadId::of(id).name(), pods.first().map(|pod| pod_line(pod)).unwrap_or_default());
         match pods.iter().filter(|pod| !pod.has_finished()).count() {
-            0 => Outcome::Works(line, say!(completed, name)),
-            n => Outcome::Works(line, say!(ready, name, n)),
+            0 => TestResult::Works(line, say!(completed, name)),
+            n => TestResult::Works(line, say!(ready, name, n)),
         }
     }
 
@@ -174,34 +188,34 @@ impl<'a> NewerOutputs<'a> {
     pub(super) fn has_list_of(&self, id: &ObjectRef) -> bool {
         let is_table =
             |line: Span| self.now.provenance.origin(line).is_none_or(|own| !matches!(own.typed.option("output"), Some("yaml" | "json")));
-        matches!(self.has_ready_pods(id), Outcome::Works(line, _) if is_table(line))
+        matches!(self.has_ready_pods(id), TestResult::Works(line, _) if is_table(line))
     }
 
     /// Ready pods, or a rollout that has finished. A pod that crashes later is ready too, so this does not prove that crashes are over.
-    pub(super) fn has_started(&self, id: &ObjectRef) -> Outcome {
+    pub(super) fn has_started(&self, id: &ObjectRef) -> TestResult {
         let by_pods = self.has_ready_pods(id);
-        if !matches!(by_pods, Outcome::Unproved(_)) {
+        if !matches!(by_pods, TestResult::Unproved(_)) {
             return by_pods;
         }
         let workload = WorkloadId::in_cluster(self.then, id);
         for line in self.now.logs_meaning(ROLLOUT_DONE).filter(|line| (self.has)(line.last_span)) {
             if line.rolled_out().is_some_and(|done| workload.is_same(WorkloadId::of(&done))) {
-                return Outcome::Works(line.last_span, say!(rolled_out, name = workload.name()));
+                return TestResult::Works(line.last_span, say!(rolled_out, name = workload.name()));
             }
         }
         by_pods
     }
 
-    pub(super) fn has_longer_run(&self, crashed: &Pod) -> Outcome {
+    pub(super) fn has_longer_run(&self, crashed: &Pod) -> TestResult {
         let running = self.healthy_pods(&crashed.id).unwrap_or_default().into_iter().filter(|pod| !pod.has_finished());
         let Some((secs, line)) = running.map(|pod| (self.run_secs(pod), pod_line(pod))).min() else {
             return self.has_ready_pods(&crashed.id);
         };
         let (name, needed) = (WorkloadId::of(&crashed.id).name(), needed_run_secs(crashed));
         match secs {
-            Some(secs) if secs >= needed => Outcome::Works(line, say!(has_run, name, time = age(secs))),
-            Some(secs @ 1..) => Outcome::Unproved(say!(short_run, name, time = age(secs), needed = age(needed))),
-            _ => Outcome::Unproved(say!(unknown_run, name, needed = age(needed))),
+            Some(secs) if secs >= needed => TestResult::Works(line, say!(has_run, name, time = age(secs))),
+            Some(secs @ 1..) => TestResult::Unproved(say!(short_run, name, time = age(secs), needed = age(needed))),
+            _ => TestResult::Unproved(say!(unknown_run, name, needed = age(needed))),
         }
     }
 
@@ -228,7 +242,7 @@ impl<'a> NewerOutputs<'a> {
     }
 
     /// A setting is sound only if its rule no longer finds it, which the caller knows.
-    pub(super) fn has_sound_object(&self, id: &ObjectRef) -> Outcome {
+    pub(super) fn has_sound_object(&self, id: &ObjectRef) -> TestResult {
         if id.kind == Kind::Pod {
             return self.has_ready_pods(id);
         }
@@ -241,18 +255,18 @@ impl<'a> NewerOutputs<'a> {
             if was_harmed && self.has_new_healthy_pod(id) && self.healthy_pods(id).is_ok_and(|pods| Some(pods.len()) >= wanted) {
                 return self.has_ready_pods(id);
             }
-            return if is_shown(self.now, id) { Outcome::Unproved(say!(lacks_object, kind, name)) } else { self.absence(id) };
+            return if is_shown(self.now, id) { TestResult::Unproved(say!(lacks_object, kind, name)) } else { self.absence(id) };
         };
         let is_stopped = self.now.others.get(id).and_then(Other::replicas).is_some_and(|count| count.wanted == 0);
         let has_detail = self.has_detail(id);
         // An older description of a Service repeats its older endpoints.
         let lacked_endpoints = of_endpoints().is_some() && self.then.health(&endpoints) == Health::Harmed;
         match self.now.health(if lacked_endpoints { &endpoints } else { id }) {
-            _ if is_stopped && was_harmed => Outcome::Gone(line),
-            Health::Harmed if id.kind != Kind::Ingress || !has_detail => Outcome::Fails,
-            Health::Healthy if was_harmed => Outcome::Works(line, say!(sound, kind, name)),
-            _ if has_detail || of_endpoints().is_some() => Outcome::Works(line, say!(sound, kind, name)),
-            _ => Outcome::Unproved(say!(lacks_object, kind, name)),
+            _ if is_stopped && was_harmed => TestResult::Gone(line),
+            Health::Harmed if id.kind != Kind::Ingress || !has_detail => TestResult::Fails,
+            Health::Healthy if was_harmed => TestResult::Works(line, say!(sound, kind, name)),
+            _ if has_detail || of_endpoints().is_some() => TestResult::Works(line, say!(sound, kind, name)),
+            _ => TestResult::Unproved(say!(lacks_object, kind, name)),
         }
     }
 }

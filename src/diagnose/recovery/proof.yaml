@@ -13,13 +13,13 @@ en:
   short_run: '{name} is known to have run for only {time}. List the pods again when it has run for {needed}.'
   unknown_run: The output does not show that {name} has run for {needed}. List the pods again after that time.
   lacks_run: Run the command that failed again.
-  lacks_more_runs: The request has failed again after a success, so it fails intermittently. Repeat it {n} more ‹time|times›.
+  lacks_sign: Porthole cannot judge the newer answer. Repeat the command so that it prints only its result, such as the HTTP status.
   lacks_requests: No newer log of {name} has enough successful requests for {route}. Send some, then read the log.
   lacks_log: No newer log of {name} shows work without the error. Probes, start-up messages and lines that also appeared during the fault do not count.
 zh:
   ready: '{name} 已恢复运行，有 {n} 个就绪的 Pod。'
   rolled_out: '{name} 的发布已完成。'
-  lacks_more_runs: 该请求成功后又再次失败，属于间歇性故障。请再重复 {n} 次。
+  lacks_sign: Porthole 无法判断新的响应。请再次执行该命令，并让它只输出结果，例如 HTTP 状态码。
   completed: '{name} 较新的一次运行已成功完成。'
   has_run: '{name} 已连续运行至少 {time}，没有崩溃。'
   sound: '{kind} {name} 已不再显示该故障。'

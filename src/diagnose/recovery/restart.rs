@@ -48,6 +48,11 @@ impl<'a> Restarts<'a> {
         self.last_change.is_some_and(|change| self.is_after(change, line))
     }
 
+    /// Whether the user has changed or restarted anything after a line.
+    pub(super) fn has_command_after(&self, line: Span) -> bool {
+        self.has_change_after(line) || self.commands.iter().any(|restart| self.is_after(restart.start, line))
+    }
+
     /// The output of a command that has restarted one of these objects, if nothing else was changed after these lines.
     /// The last of them can follow the restart, because a check prints an unchanged object again.
     pub(super) fn only_restart(&self, lines: RangeInclusive<Span>, objects: &[&ObjectRef]) -> Option<Span> {

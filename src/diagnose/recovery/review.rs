@@ -4,12 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::matcher::Matcher;
+use crate::diagnose::outcome::Outcome;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::diagnose::recovery::check::{Check, check};
-use crate::diagnose::recovery::decision::{Case, Signs, Tested, decide, result, test};
+use crate::diagnose::recovery::decision::{Signs, Tested, decide, result, test};
 use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
-use crate::diagnose::recovery::proof::{NewerOutputs, Outcome};
+use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::recovery::{EarlierIncident, State};
 use crate::model::health::Health;
 use crate::model::identity::WorkloadId;
@@ -35,18 +37,17 @@ pub(in crate::diagnose) struct Reviewed<'a> {
     pub(super) check: Check,
 }
 
-/// The current alarms by each of their objects, with their indices among the candidates.
-pub(super) type Alarms<'a> = BTreeMap<WorkloadId<'a>, BTreeMap<usize, &'a Candidate>>;
-
 /// The current alarms, as they relate to one earlier state.
 pub(super) struct Present<'a> {
     pub input: &'a Input<'a>,
     pub later: NewerOutputs<'a>,
-    pub alarms: &'a Alarms<'a>,
+    pub candidates: &'a [Candidate],
+    /// Those candidates that are alarms.
+    pub alarms: &'a Matcher<'a>,
     /// The objects with a field that a newer output has changed.
     pub changed: BTreeSet<WorkloadId<'a>>,
-    /// The rule and subject of each earlier finding.
-    pub known: &'a BTreeSet<(&'a str, WorkloadId<'a>)>,
+    /// The findings of all earlier incidents.
+    pub known: &'a Matcher<'a>,
 }
 
 impl Present<'_> {
@@ -59,11 +60,11 @@ impl Present<'_> {
         let needs = Needs::new(then, earlier.members(), usize::MAX);
         let mut cause = test(needs.cause, later);
         let requests =
-            test(needs.requests, later).into_iter().min_by_key(|(_, outcome)| (!matches!(outcome, Outcome::Fails), !outcome.works()));
+            test(needs.requests, later).into_iter().min_by_key(|(_, outcome)| (!matches!(outcome, TestResult::Fails), !outcome.works()));
         let are_requests_served = cause.iter().chain(&requests).any(|(failure, outcome)| failure.is_of_requests() && outcome.works());
         if are_requests_served {
             // A program that logs nothing while it works has done that work if the requests succeed.
-            cause.retain(|tested| !matches!(tested, (Failure::Logged(pod, ..), Outcome::Unproved(_)) if later.has_log(pod)));
+            cause.retain(|tested| !matches!(tested, (Failure::Logged(pod, ..), TestResult::Unproved(_)) if later.has_log(pod)));
         }
         let subjects: Vec<&ObjectRef> = earlier.members().map(|member| &member.subject).collect();
         let mut successors = BTreeMap::new();
@@ -81,9 +82,9 @@ impl Present<'_> {
             requests,
             successors,
         };
-        let case = decide(&reviewed.cause, &Signs { are_requests_served, ..self.signs(&reviewed, root) });
-        reviewed.state = case.state();
-        (reviewed.state.is_some() || self.must_be_kept(&reviewed, root, case)).then_some(reviewed)
+        let outcome = decide(&reviewed.cause, &Signs { are_requests_served, ..self.signs(&reviewed, root) });
+        reviewed.state = State::after(outcome);
+        (reviewed.state.is_some() || self.must_be_kept(&reviewed, root, outcome)).then_some(reviewed)
     }
 
     fn signs(&self, reviewed: &Reviewed<'_>, root: &Finding) -> Signs {
@@ -109,6 +110,7 @@ impl Present<'_> {
                 Failure::Crash(pod) => {
                     signs.is_seen_again |= is_still_found && self.input.pods.get(&pod.id).is_some_and(Pod::has_restarted);
                 }
+                Failure::Command(origin) => signs.was_changed |= self.later.has_unjudged_run(origin),
                 _ => {}
             }
         }
@@ -142,14 +144,14 @@ impl Present<'_> {
     }
 
     /// Whether an open incident says more than the current findings. It never vanishes without its proof, unless it was only a suspicion.
-    fn must_be_kept(&self, reviewed: &Reviewed<'_>, root: &Finding, case: Case) -> bool {
+    fn must_be_kept(&self, reviewed: &Reviewed<'_>, root: &Finding, outcome: Outcome) -> bool {
         let is_new = |alarm: &Candidate| alarm.depth > Depth::State && !self.is_known(alarm);
         let has_new_cause = self.about(root).any(|(_, alarm)| is_new(alarm) && (reviewed.restart.is_none() || self.is_seen_again(alarm)));
         // The last attempt of a command counts, whatever its error.
-        if has_new_cause || matches!(reviewed.cause[..], [(Failure::Command(_) | Failure::Access(_), Outcome::Fails)]) {
+        if has_new_cause || matches!(reviewed.cause[..], [(Failure::Command(_) | Failure::Access(_), TestResult::Fails)]) {
             return false;
         }
-        let is_sure = case == Case::FailsAgain || (case != Case::Untestable && root.confidence > Confidence::Possible);
+        let is_sure = outcome == Outcome::Unchanged || (!reviewed.cause.is_empty() && root.confidence > Confidence::Possible);
         // Newer objects can give the same line to a more exact rule.
         let quotes_root =
             |alarm: &Candidate| root.evidence.iter().take(1).any(|own| alarm.evidence.iter().any(|line| line.span == own.span));
@@ -160,12 +162,12 @@ impl Present<'_> {
 
     /// The alarms about a finding's workload or object.
     fn about<'s>(&'s self, finding: &'s Finding) -> impl Iterator<Item = (usize, &'s Candidate)> {
-        let near = WorkloadId::of(&finding.subject).values_in(self.alarms).flatten().map(|(at, alarm)| (*at, *alarm));
+        let near = self.alarms.about(WorkloadId::of(&finding.subject)).filter_map(|at| Some((at, self.candidates.get(at)?)));
         near.filter(|(_, alarm)| finding.subject.kind != Kind::Cluster || alarm.id == finding.rule)
     }
 
     pub(super) fn same_as<'s>(&'s self, finding: &'s Finding) -> impl Iterator<Item = (usize, &'s Candidate)> {
-        self.about(finding).filter(|(_, alarm)| alarm.id == finding.rule)
+        self.alarms.same(&finding.rule, WorkloadId::of(&finding.subject)).filter_map(|at| Some((at, self.candidates.get(at)?)))
     }
 
     /// Whether a newer output shows the fault of an alarm, and is not merely quoted beside the old ones.
@@ -186,7 +188,7 @@ impl Present<'_> {
     }
 
     pub(super) fn is_known(&self, alarm: &Candidate) -> bool {
-        alarm.objects().any(|id| self.known.contains(&(alarm.id, WorkloadId::of(id))))
+        alarm.objects().any(|id| self.known.same(alarm.id, WorkloadId::of(id)).next().is_some())
     }
 
     /// Whether an alarm only rests on the restarts of ready pods.

@@ -14,7 +14,7 @@ use crate::diagnose::moments;
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::check::Check;
 use crate::diagnose::recovery::decision::Tested;
-use crate::diagnose::recovery::proof::Outcome;
+use crate::diagnose::recovery::proof::TestResult;
 use crate::diagnose::recovery::review::Reviewed;
 use crate::diagnose::recovery::{NOTE_ID, PastIncident, State};
 use crate::diagnose::texts::recovery_story as texts;
@@ -49,10 +49,12 @@ pub(in crate::diagnose) fn add_earlier(
 
 /// Puts an earlier incident above any remark on the rest of the text, unless that shows new trouble of its own objects or of users.
 fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut Finding, doubted: Option<&Doubted>) {
-    let is_read = matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled | Limit::ErrorsContinue));
+    let is_read = matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled | Limit::Unjudged | Limit::ErrorsContinue));
     let has_remark = diagnosis.doubt.is_some() || !diagnosis.unexplained.is_empty();
     let is_troubled = match doubted {
         Some(Doubted::Users) => true,
+        // It may be the check, and show that the repair has not worked.
+        Some(Doubted::Output(line)) if incident.earlier.state.precedes(*line) => true,
         Some(Doubted::Object(id)) if incident.concerns(id) => true,
         _ => diagnosis.unexplained.iter().any(|error| incident.concerns(&error.subject)),
     };
@@ -61,7 +63,7 @@ fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut 
         if !is_read || (is_troubled && !diagnosis.unexplained.is_empty()) {
             return;
         }
-        diagnosis.limit = Some(Limit::Unsettled);
+        diagnosis.limit = Some(Limit::Unjudged);
     } else if incident.state == Some(State::Resolved)
         && is_read
         && !is_troubled
@@ -100,7 +102,7 @@ impl<'a> Reviewed<'a> {
     fn missing(&self) -> Vec<Phrase> {
         let mut sentences = Vec::new();
         for (_, outcome) in self.tests() {
-            if let Outcome::Unproved(what) = outcome
+            if let TestResult::Unproved(what) = outcome
                 && sentences.len() < MAX_SENTENCES
                 && !sentences.contains(&what.phrase())
             {
@@ -174,8 +176,8 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
     let (mut proofs, mut lines) = (Vec::new(), Vec::new());
     for (_, outcome) in reviewed.tests() {
         let (span, sentence) = match outcome {
-            Outcome::Works(line, sentence) => (*line, sentence.phrase()),
-            Outcome::Gone(line) if state == State::Gone => (*line, say!(why_gone).phrase()),
+            TestResult::Works(line, sentence) => (*line, sentence.phrase()),
+            TestResult::Gone(line) if state == State::Gone => (*line, say!(why_gone).phrase()),
             _ => continue,
         };
         if proofs.len() < MAX_SENTENCES && lines.iter().all(|known: &Evidence| known.span != span) {
@@ -218,7 +220,7 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
     let Check { open, answered } = reviewed.check.clone();
     let (next, answered_checks) = match state {
         State::Unconfirmed if open.is_empty() => (root.check().to_vec(), Vec::new()),
-        _ if past.missing.is_empty() && reviewed.requests.iter().all(|(_, outcome)| !matches!(outcome, Outcome::Fails)) => {
+        _ if past.missing.is_empty() && reviewed.requests.iter().all(|(_, outcome)| !matches!(outcome, TestResult::Fails)) => {
             (Vec::new(), Vec::new())
         }
         _ => (open, answered),

@@ -26,7 +26,7 @@ pub(super) fn failing<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped
     };
     let broken: Vec<&Link> = alarms().flat_map(quoted).collect();
     let unstarted = broken.iter().filter(|it| it.relation == Relation::Needs).flat_map(|it| graph.services_of(&it.from));
-    let has_ready_pod = |id: &ObjectRef| graph.selected_pods(cluster, id).any(|pod| pod.is_ready() == Some(true));
+    let has_ready_pod = |id: &ObjectRef| graph.selected_pods(cluster, id).any(|pod| cluster.is_serving(pod) == Some(true));
     let of_pods = unstarted.filter(|id| !has_ready_pod(id)).chain(stopped.iter().copied());
     let is_empty =
         |id: &&ObjectRef| cluster.others.get(id).is_some_and(|it| id.kind == Kind::Service && cluster.no_endpoints(it).is_some());

@@ -17,7 +17,6 @@ use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::pods::on_lost_node;
 use crate::model::query::replicas::{Replicas, Serving};
 use crate::model::records::Record;
 use crate::phrase;
@@ -300,12 +299,12 @@ fn ready_nodes(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
 
 /// A statement that all other pods are ready, if that is true.
 fn other_pods(cluster: &Cluster, replicas: &Replicas<'_>, down: &Set<&ObjectRef>) -> Option<Statement> {
-    let unready =
-        down.iter().filter(|id| cluster.pods.get(id).is_some_and(|pod| pod.is_ready() != Some(true) || on_lost_node(cluster, pod))).count();
-    let rest = cluster.pods.len().saturating_sub(down.len());
-    (rest > 1 && unready == replicas.unready).then(|| Statement {
+    let unready = down.iter().filter(|id| cluster.pods.get(id).is_some_and(|pod| cluster.is_serving(pod) != Some(true))).count();
+    let ended = || cluster.noteworthy_pods().filter(|pod| pod.is_over() && !down.contains(&&pod.id));
+    let rest = || cluster.pods.len().saturating_sub(down.len() + ended().count());
+    (unready == replicas.unready && rest() > 1 && ended().all(|pod| pod.is_well() == Some(true))).then(|| Statement {
         section: Section::StillWorks,
         topic: Topic::AllPods,
-        phrase: phrase!("The other {rest} listed pods are ready.", "列表中其余 {rest} 个 Pod 均已就绪。", rest = rest),
+        phrase: phrase!("The other {rest} listed pods are ready.", "列表中其余 {rest} 个 Pod 均已就绪。", rest = rest()),
     })
 }

@@ -140,7 +140,7 @@ impl<'a> Subjects<'a> {
 
     fn has_ready_sibling(&mut self, pod: &'a Pod) -> bool {
         let (cluster, workload) = (self.cluster, WorkloadId::of_replica(pod));
-        let search = || workload.replicas(cluster).any(|sibling| sibling.is_ready() == Some(true));
+        let search = || workload.replicas(cluster).any(|sibling| cluster.is_serving(sibling) == Some(true));
         pod.is_well() == Some(false) && *self.has_ready_pod.entry(workload).or_insert_with(search)
     }
 }

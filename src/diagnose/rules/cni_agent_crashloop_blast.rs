@@ -1,9 +1,9 @@
 //! The network agent of a node fails, and pods on that node wait for their network.
 
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::{failing_agent, node_trouble};
 use crate::diagnose::texts::rules_cni_agent_crashloop_blast as texts;
 use crate::model::node::Node;
+use crate::model::node_trouble::{failing_agent, node_trouble};
 use crate::model::query::pods::{list_names, pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {
@@ -24,14 +24,15 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     input.nodes.values().filter(|node| node_trouble(input, node).is_none()).filter_map(|node| finding(input, node)).collect()
 }
 
-fn stuck(pod: &&Pod) -> bool {
-    pod_reason(pod) == "ContainerCreating" && pod.age_secs.as_ref().is_none_or(|it| it.value > GRACE_SECS)
+fn stuck(input: &Input<'_>, pod: &Pod) -> bool {
+    let has_failed = || input.events_of(pod).any(|event| event.reason == "FailedCreatePodSandBox");
+    pod_reason(pod) == "ContainerCreating" && (pod.age_secs.as_ref().is_none_or(|it| it.value > GRACE_SECS) || has_failed())
 }
 
-fn finding(cluster: &Cluster, node: &Node) -> Option<Candidate> {
-    let agent = failing_agent(cluster, node)?;
+fn finding(input: &Input<'_>, node: &Node) -> Option<Candidate> {
+    let agent = failing_agent(input, node)?;
     let name = node.id.name.as_str();
-    let pods: Vec<&Pod> = cluster.pods_on(name).filter(stuck).filter(|pod| pod.id != agent.id).collect();
+    let pods: Vec<&Pod> = input.pods_on(name).filter(|pod| stuck(input, pod) && pod.id != agent.id).collect();
     let first = pods.first()?;
     let mut evidence = Proof::new(pod_line(agent), say!(note_network_agent, name)).and(pod_line(first), say!(note_pod_stuck));
     for pod in pods.iter().skip(1).take(3) {

@@ -6,8 +6,8 @@ use crate::base::span::Span;
 use crate::diagnose::families::dns::servers;
 use crate::diagnose::families::pod_network::{dns_waits, is_absent};
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_cni_none_detected as texts;
+use crate::model::node_trouble::{Trouble, node_trouble};
 use crate::model::query::pods::list_names;
 use crate::model::query::workload::workload_name;
 

@@ -88,7 +88,10 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Candidate> {
         // Source: kubernetes/kubernetes pkg/proxy/iptables/proxier.go: REJECT.
         .why(say!(why_caller_log, name))
         .fix(say!(fix_fix_pods, name))
-        .run(command!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}", of, name).suggest(say!(shows_service_ready)))
+        .run(
+            command!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name} -o yaml", of, name)
+                .suggest(say!(shows_service_ready)),
+        )
         .run(command!("kubectl describe svc{of} {name}", of, name).suggest(say!(shows_service_selector)))
         .proof(evidence),
     )

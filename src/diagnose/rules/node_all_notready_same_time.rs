@@ -2,9 +2,9 @@
 
 use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::node_trouble;
 use crate::diagnose::texts::rules_node_all_notready_same_time as texts;
 use crate::model::node::Node;
+use crate::model::node_trouble::node_trouble;
 use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {

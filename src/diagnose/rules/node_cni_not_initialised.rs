@@ -3,10 +3,10 @@
 use crate::base::span::Span;
 use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble};
 use crate::diagnose::texts::rules_node_cni_not_initialised as texts;
 use crate::model::component::Role;
 use crate::model::node::Node;
+use crate::model::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble};
 use crate::model::query::pods::{pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {

@@ -2,9 +2,9 @@
 
 use crate::base::span::Seen;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_node_not_ready as texts;
 use crate::model::node::Node;
+use crate::model::node_trouble::{Trouble, node_trouble};
 use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {

@@ -2,9 +2,9 @@
 
 use crate::diagnose::kubectl_errors::control_plane;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::failing_agent;
 use crate::diagnose::texts::rules_node_pod_cidr_missing as texts;
 use crate::model::node::Node;
+use crate::model::node_trouble::failing_agent;
 use crate::model::query::pods::{list_names, pod_line};
 
 pub(super) const RULE: Rule = Rule {

@@ -4,9 +4,9 @@ use crate::base::span::Span;
 use crate::catalogue::said::Said;
 use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::{Trouble, kubelet_facts, node_trouble};
 use crate::diagnose::texts::rules_node_runtime_down as texts;
 use crate::model::node::Node;
+use crate::model::node_trouble::{Trouble, kubelet_facts, node_trouble};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

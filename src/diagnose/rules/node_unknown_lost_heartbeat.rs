@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use crate::base::span::Span;
 use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::texts::rules_node_unknown_lost_heartbeat as texts;
 use crate::model::node::Node;
+use crate::model::node_trouble::{Trouble, node_trouble};
 use crate::model::query::pods::{list_names, pod_line};
 
 pub(super) const RULE: Rule = Rule {

@@ -1,12 +1,16 @@
 //! A pod is stuck in a state that is neither running nor finished, and nothing else in the text explains it.
 
+use std::cmp::Reverse;
+
 use crate::base::i18n::Text;
+use crate::base::time::age;
 use crate::catalogue;
 use crate::diagnose::entry_fix;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_held_up as texts;
 use crate::model::component::{Placement, Role};
+use crate::model::event::Event;
 use crate::model::identity::WorkloadId;
 use crate::model::products;
 use crate::model::query::pods::{is_row_without_age, on_lost_node, pod_status};
@@ -18,7 +22,10 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     is_symptom: true,
     check: |input| {
-        groups_by(input.noteworthy_pods().filter(|pod| held_up(input, pod)).collect(), state_of).iter().filter_map(finding).collect()
+        groups_by(input.noteworthy_pods().filter(|pod| held_up(input, pod)).collect(), state_of)
+            .iter()
+            .filter_map(|group| finding(input, group))
+            .collect()
     },
     ..Rule::DEFAULT
 };
@@ -114,13 +121,34 @@ fn held_up(input: &Input<'_>, pod: &Pod) -> bool {
     let is_covered =
         COVERED_STATES.split(' ').any(|it| it == bare) || bare.starts_with(|c: char| c.is_ascii_digit()) || bare.starts_with("Terminating");
     let last = meaning(pod).is_some_and(|it| it.last);
-    let old = is_row_without_age(pod) || pod.age_secs.as_ref().is_some_and(|it| it.value >= STARTING_SECS);
+    let old =
+        is_row_without_age(pod) || hanging_pull(input, pod).is_some() || pod.age_secs.as_ref().is_some_and(|it| it.value >= STARTING_SECS);
     // Other rules cover the control plane and DNS, if their containers were created at all.
     let core = pod.component.as_ref().is_some_and(|it| it.role.is_core() || it.role == Role::Dns);
     // Other rules cover what its events say; a pod that was replaced is only a record.
     let warned = input.events_of(pod).any(|it| it.kind == "Warning");
     let replaced = || input.is_replaced(pod) || youngest_sibling(input, pod).is_some();
     (!is_covered || is_stopped_agent(pod)) && (!core || last) && !warned && (last || old) && !on_lost_node(input, pod) && !replaced()
+}
+
+/// The event with which a pull began too long ago, and its age, if no event has followed it.
+fn hanging_pull<'a>(input: &'a Input<'_>, pod: &'a Pod) -> Option<(&'a Event, i64)> {
+    let last = input.events_of(pod).max_by_key(|event| (Reverse(event.age_secs), event.span))?;
+    let secs = last.age_secs.filter(|secs| *secs >= STARTING_SECS)?;
+    (last.reason == "Pulling" && pod.state() == PodState::Creating).then_some((last, secs))
+}
+
+fn pull_finding(group: &Group<'_>, pulling: &Event, secs: i64) -> Candidate {
+    let (pod, time) = (group.first, age(secs));
+    let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
+    Candidate::warning(group.one_or_several(say!(title_pull_hangs, name, time), |n, workload| say!(title_pulls_hang, n, workload, time)))
+        .likely()
+        .about(&pod.id)
+        .also(group.also())
+        .why(say!(why_pull_hangs))
+        .fix(say!(fix_pull_hangs))
+        .run(command!("kubectl get events{of} --field-selector reason=Pulling", of).suggest(say!(shows_other_pulls)))
+        .proof(Proof::new(pulling.span, say!(note_pull_began)))
 }
 
 /// The entry for the kubelet's message, or else for the STATUS.
@@ -143,8 +171,11 @@ fn advice(state: &str) -> Wording {
     }
 }
 
-fn finding(group: &Group<'_>) -> Option<Candidate> {
+fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let pod = group.first;
+    if let Some((pulling, secs)) = hanging_pull(input, pod) {
+        return Some(pull_finding(group, pulling, secs));
+    }
     let (name, state, of) = (pod.id.name.as_str(), state_of(pod), namespace_flag(&pod.id));
     let Meaning { title, why, .. } = meaning(pod)?;
     let (title, mut why) = (title.wording(), why.wording());

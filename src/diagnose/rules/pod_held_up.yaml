@@ -18,6 +18,8 @@ brief:
   title_failed: [Failed, 已失败]
   title_stuck: [Stuck, 卡住]
   title_each_pods: []
+  title_pull_hangs: [Image pull hangs, 镜像拉取卡住]
+  title_pulls_hang: [Image pull hangs, 镜像拉取卡住]
 en:
   summary: A pod is stuck, neither running nor finished.
   title_not_started: has not started
@@ -63,7 +65,19 @@ en:
   shows: the pod's status message and events
   title_agent_stopped: has stopped
   why_agent_stopped: This pod must keep running on its node. It has exited, often at a shutdown of the node, and was not started again.
+  title_pull_hangs: '{name} has been pulling its image for {time}'
+  title_pulls_hang: '{n} pods of {workload} have been pulling their image for {time}'
+  why_pull_hangs: The pull has neither finished nor failed. By default, a kubelet pulls one image at a time, so one slow pull delays all others on its node.
+  fix_pull_hangs: Check the node's connection to the registry, and the size of the image. Look for an earlier pull on that node that has not finished.
+  shows_other_pulls: which other pulls have begun, and when
+  note_pull_began: the last event of the pod
 zh:
+  title_pull_hangs: '{name} 拉取镜像已持续 {time}'
+  title_pulls_hang: '{workload} 的 {n} 个 Pod 拉取镜像已持续 {time}'
+  why_pull_hangs: 拉取既没有完成，也没有失败。kubelet 默认一次只拉取一个镜像，因此一次缓慢的拉取会拖延该节点上的其他拉取。
+  fix_pull_hangs: 检查节点到镜像仓库的连接和镜像的大小，并查看该节点上是否有更早的拉取尚未完成。
+  shows_other_pulls: 还有哪些拉取已经开始，以及开始的时间
+  note_pull_began: 该 Pod 的最后一个事件
   summary: Pod 停滞在某个状态，既没有运行，也没有结束。
   title_not_started: 一直没有启动
   why_pod_scheduled: 它已分配到节点，但容器没有创建：卷无法挂载、Pod 网络无法建立、Secret 或 ConfigMap 不存在，或仍在拉取很大的镜像。

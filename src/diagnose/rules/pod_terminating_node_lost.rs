@@ -3,8 +3,8 @@
 use crate::diagnose::families::node_trouble::out_of_service;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::node_trouble::is_silent;
 use crate::diagnose::texts::rules_pod_terminating_node_lost as texts;
+use crate::model::node_trouble::is_silent;
 use crate::model::query::pods::{on_lost_node, pod_names, pod_status};
 use crate::model::query::workload::status_line;
 

@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Describes the pods whose replacement is ready.
 fn replaced(cluster: &Cluster, root: &Candidate) -> Vec<Wording> {
-    let ready = |pod: &&Pod| youngest_sibling(cluster, pod).is_some_and(|it| it.is_ready() == Some(true));
+    let ready = |pod: &&Pod| youngest_sibling(cluster, pod).is_some_and(|it| cluster.is_serving(it) == Some(true));
     let n = root.objects().filter_map(|id| cluster.pods.get(id)).filter(ready).count();
     let all = root.also.len() + 1;
     let words = || say!(why_pods_ready, n, all);

@@ -4,6 +4,7 @@ use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::probes::failed_probe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_running_not_ready as texts;
+use crate::model::identity::WorkloadId;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::pods::{is_row_without_age, pod_status};
 use crate::model::query::workload::{Group, groups_by};
@@ -21,6 +22,8 @@ pub(super) const RULE: Rule = Rule {
 /// A pod that is not ready this long after its last start is no longer starting.
 const STARTING_SECS: i64 = 300;
 
+/// A workload that was running and now has no ready pod is down, so it gets less time.
+const OUTAGE_SECS: i64 = 120;
 /// Fewer restarts may all have happened at the beginning.
 const OFTEN: u64 = 5;
 /// A pod that restarts at this rate does not get ready in between.
@@ -42,7 +45,10 @@ fn affected(input: &Input<'_>, pod: &Pod) -> bool {
     let old = pod.age_secs.as_ref().is_some_and(|it| since(it.value));
     let settled = old && pod.restarts.as_ref().is_some_and(|it| it.value.count == 0 || it.value.last_ago_secs.is_some_and(since));
     let is_explained = failed_probe(input, pod, "Readiness").is_some() || input.events_of(pod).any(|it| it.kind == "Warning");
-    let lasts = settled || is_row_without_age(pod) || restarts_again(pod).is_some();
+    let since_restart = pod.restarts.as_ref().and_then(|it| it.value.last_ago_secs);
+    let has_ready_pod = || WorkloadId::of_replica(pod).replicas(input).any(|replica| input.is_serving(replica) == Some(true));
+    let is_outage = old && since_restart >= Some(OUTAGE_SECS) && pod.is_ready() == Some(false) && !has_ready_pod();
+    let lasts = settled || is_outage || is_row_without_age(pod) || restarts_again(pod).is_some();
     !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && lasts && !is_explained
 }
 

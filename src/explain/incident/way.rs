@@ -129,8 +129,10 @@ fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     if let Some(selector) = shown_selector(cluster, id) {
         first = first.note(Phrase::untranslated(selector.to_string()));
         let pods = pods_behind(cluster, id).into_iter();
-        behind.then =
-            pods.take(8).map(|pod| Item::of(if pod.is_ready() == Some(true) { State::Done } else { State::Failed }, &pod.id)).collect();
+        behind.then = pods
+            .take(8)
+            .map(|pod| Item::of(if cluster.is_serving(pod) == Some(true) { State::Done } else { State::Failed }, &pod.id))
+            .collect();
     }
     if let Some(pod) = behind.then.first() {
         behind.state = if behind.then.iter().any(|it| it.state == State::Done) { State::Done } else { pod.state };
@@ -161,7 +163,7 @@ fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     let mut items = Vec::new();
     let uses = |pod: &&Pod| claims_of(cluster, pod).contains(&id.name);
     items.extend(cluster.pods_in(id.namespace.as_deref()).find(uses).map(|pod| {
-        let state = if pod.is_ready() == Some(true) { State::Done } else { State::Waits };
+        let state = if cluster.is_serving(pod) == Some(true) { State::Done } else { State::Waits };
         Item::of(state, &pod.id).note(Phrase::untranslated("Pod"))
     }));
     let event = claim.and_then(|it| pending_event(cluster, it));

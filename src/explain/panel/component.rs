@@ -204,7 +204,7 @@ fn by_counting(draft: &mut Draft<'_>, product: &str, node: &str, pods: &[&Pod]) 
     if let Some(here) = pods.iter().find(|pod| pod.node.as_ref().is_some_and(|it| it.value == node)) {
         return pod::pod(draft, &here.id);
     }
-    let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
+    let ready = pods.iter().filter(|it| draft.cluster().is_serving(it) == Some(true)).count();
     let count = phrase!("{ready} of {n} ready", "{n} 个中就绪 {ready} 个", ready = ready, n = pods.len());
     draft.title(on(name, node), sentences::join_with_dots([phrase!("placement inferred from counts", "按数量推断位置"), count]));
     if pods.len() == cluster.nodes.len() && !node.is_empty() {

@@ -15,7 +15,7 @@ use crate::model::node::Node;
 use crate::model::node_group::value;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::pods::{list_names, on_lost_node};
+use crate::model::query::pods::list_names;
 use crate::{phrase, text};
 
 /// Explains the group of objects that share the value `name` of the property `by`.
@@ -116,7 +116,7 @@ fn has_namespace(draft: &Draft<'_>, name: &str) -> bool {
 fn namespace(draft: &mut Draft<'_>, name: &str) {
     let cluster = draft.cluster();
     let pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.id.namespace.as_deref() == Some(name)).collect();
-    let ready = pods.iter().filter(|it| it.is_ready() == Some(true) && !on_lost_node(cluster, it)).count();
+    let ready = pods.iter().filter(|it| cluster.is_serving(it) == Some(true)).count();
     let subtitle = if pods.is_empty() {
         phrase!("no pods in this text", "文本中没有 Pod")
     } else {

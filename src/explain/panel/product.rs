@@ -26,7 +26,7 @@ pub fn product(draft: &mut Draft<'_>, id: &str) {
         return pod::pod(draft, &only.id);
     }
     let name = products::name(named);
-    let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
+    let ready = pods.iter().filter(|it| draft.cluster().is_serving(it) == Some(true)).count();
     let n = pods.len();
     draft.article_of_product(id);
     draft.title(

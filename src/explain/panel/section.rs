@@ -50,7 +50,7 @@ fn every_node(draft: &mut Draft<'_>) {
 fn cluster_services(draft: &mut Draft<'_>) {
     let pods: Vec<&Pod> =
         draft.cluster().pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Replicas)).collect();
-    let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
+    let ready = pods.iter().filter(|it| draft.cluster().is_serving(it) == Some(true)).count();
     draft.article("namespace-scope");
     draft.add_sentence(phrase!(
         "Cluster-wide components that run a few replicas rather than one per node.",

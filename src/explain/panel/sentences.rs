@@ -17,7 +17,7 @@ const DAY: i64 = 86_400;
 /// How many pods of a role are ready, and how many there are.
 pub fn ready_of(cluster: &Cluster, role: Role) -> (usize, usize) {
     let all = pods_of(cluster, role).count();
-    (pods_of(cluster, role).filter(|pod| pod.is_ready() == Some(true)).count(), all)
+    (pods_of(cluster, role).filter(|pod| cluster.is_serving(pod) == Some(true)).count(), all)
 }
 
 /// READY and STATUS in words.

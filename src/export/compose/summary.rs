@@ -160,6 +160,11 @@ impl Composer<'_> {
         omitted.notes += notes.len().saturating_sub(MAX_OTHERS) + posture.len();
         notes.truncate(MAX_OTHERS);
         self.verdict(diagnosis);
+        // Only this report quotes them, because it stays in the user's terminal.
+        let unjudged: Vec<_> = diagnosis.unjudged.iter().map(|line| self.quotation(line.span, String::new())).collect();
+        if !unjudged.is_empty() && matches!(answer.subject, Subject::Input) {
+            self.blocks.push(Block::Quotes(unjudged));
+        }
         self.unexplained(diagnosis, MAX_OTHERS);
         let leading = diagnosis.leading_past_incident();
         if let Some((note, _)) = leading {

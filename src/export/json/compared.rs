@@ -3,7 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::base::i18n::Lang;
-use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend, Turn};
+use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend};
+use crate::diagnose::outcome::Outcome;
 use crate::export::json::{evidence, object};
 use crate::export::line::Quote;
 use crate::export::words::severity_id;
@@ -40,21 +41,22 @@ fn trend(trend: Trend) -> &'static str {
     }
 }
 
-fn turn(turn: Turn) -> &'static str {
-    match turn {
-        Turn::New => "new",
-        Turn::Grown => "worse",
-        Turn::Still => "unchanged",
-        Turn::Eased => "better",
-        Turn::Over => "over",
-        Turn::FirstShown => "not-shown-before",
-        Turn::NotShown => "not-shown-now",
+fn fate(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::New => "new",
+        Outcome::Worse => "worse",
+        Outcome::Unchanged => "unchanged",
+        Outcome::Eased => "better",
+        Outcome::Resolved => "over",
+        Outcome::FirstShown => "not-shown-before",
+        Outcome::Gone => "gone",
+        _ => "not-shown-now",
     }
 }
 
 fn chapter(it: &Chapter, lang: Lang, quote: Quote<'_>) -> Value {
     json!({
-        "fate": turn(it.fate),
+        "fate": fate(it.fate),
         "trend": trend(it.trend),
         "severity": severity_id(it.severity),
         "headline": it.headline.get(lang),
@@ -64,7 +66,7 @@ fn chapter(it: &Chapter, lang: Lang, quote: Quote<'_>) -> Value {
 
 fn point(it: &Point, lang: Lang, quote: Quote<'_>) -> Value {
     json!({
-        "fate": turn(it.fate),
+        "fate": fate(it.fate),
         "what": it.what.get(lang),
         "objects": it.objects.iter().map(object).collect::<Vec<_>>(),
         "before": it.before.iter().map(|it| evidence(it, lang, quote)).collect::<Vec<_>>(),

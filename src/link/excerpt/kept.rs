@@ -45,6 +45,7 @@ impl Kept {
             let quoted_writes = fields.flat_map(writes).filter(|write| quoted.contains(&place(write.manager.span)));
             cited.extend(quoted_writes.map(|write| place(write.list_line())));
             cited.extend(cluster.provenance.cautions.migrations.values().map(|line| place(*line)));
+            cited.extend(cluster.provenance.unjudged_answers().map(place));
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
         }
         for cluster in report.states() {

@@ -6,8 +6,6 @@ use std::ops::Range;
 
 use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::recovery::failure::is_answer;
 use crate::ingest::prompt::prompted;
 use crate::link::outgoing::commands::{Commands, possible_names};
 use crate::link::outgoing::needed_names::Values;
@@ -23,7 +21,7 @@ use crate::report::Report;
 /// The index of a source in its report, and the number of a line.
 pub(super) type Place = (u32, u32);
 
-/// Stands for the response to a command that has succeeded.
+/// Stands for a response that Porthole cannot judge.
 const RESPONSE: &str = "(response omitted)";
 /// The events in which the kubelet repeats a container's command, or its output.
 const QUOTING_EVENTS: [&str; 3] = ["Unhealthy", "FailedPostStartHook", "FailedPreStopHook"];
@@ -38,7 +36,7 @@ pub(super) struct Reduction {
     messages: BTreeSet<Place>,
     /// The messages of Kubernetes' own programs. Their ids name containers, members and volumes, which commands need.
     of_cluster: BTreeSet<Place>,
-    /// The responses among `free_blocks` that prove a repair. Only their presence matters, and they may be any page of an application.
+    /// The responses among `free_blocks` that follow a fault and are not judged. Only their presence matters, and they may be any page of an application.
     responses: BTreeMap<Place, u32>,
     /// What looks private, but names an object or is a part of a known message.
     public: BTreeSet<String>,
@@ -75,8 +73,8 @@ impl Reduction {
             reduction.learn_public(cluster);
             reduction.learn_private(cluster);
         }
-        for (cluster, diagnosis) in report.clusters() {
-            reduction.learn_responses(cluster, diagnosis);
+        for (cluster, _) in report.clusters() {
+            reduction.learn_responses(cluster);
         }
         reduction
     }
@@ -203,14 +201,10 @@ impl Reduction {
         }
     }
 
-    fn learn_responses(&mut self, cluster: &Cluster, diagnosis: &Diagnosis) {
-        for (note, past) in diagnosis.past_incidents() {
-            for proof in note.evidence.iter().take(past.proofs.len()) {
-                let place = self.place(proof.span);
-                if cluster.provenance.origin(proof.span).is_some_and(is_answer) {
-                    self.responses.extend(self.free_blocks.get_key_value(&place));
-                }
-            }
+    fn learn_responses(&mut self, cluster: &Cluster) {
+        for line in cluster.provenance.unjudged_answers() {
+            let place = self.place(line);
+            self.responses.extend(self.free_blocks.range(..=place).next_back().filter(|_| is_in(&self.free_blocks, place)));
         }
     }
 

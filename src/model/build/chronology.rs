@@ -2,14 +2,18 @@
 //! page received them. The arguments of the terminal program have no order, and the files of a dump are one moment.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::kind::Kind;
 use crate::base::span::{SourceId, Span};
 use crate::base::time::Stamp;
+use crate::model::build::observed::Observation;
 use crate::model::build::observed::{Observed, same};
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::texts::{DumpTimes, SHARED, is_paste};
+use crate::model::identity::WorkloadId;
 use crate::model::newer::{Dates, Signs, known};
+use crate::model::query::workload::replica_set;
 
 /// A loop can print an object thousands of times, so each sighting is compared only with the next few.
 pub(super) const MAX_COMPARED: usize = 8;
@@ -28,6 +32,8 @@ pub(super) struct Chronology<'a> {
     reached: BTreeMap<SourceId, Stamp>,
     /// The latest time at which the ages in a table allow it to have been printed.
     printed_by: BTreeMap<u32, Stamp>,
+    /// The texts with a pod of a revision that no dump has.
+    with_new_revision: BTreeSet<SourceId>,
 }
 
 impl<'a> Chronology<'a> {
@@ -42,6 +48,7 @@ impl<'a> Chronology<'a> {
             dumps: parts.dump_times(),
             reached: BTreeMap::new(),
             printed_by: BTreeMap::new(),
+            with_new_revision: texts_with_new_revision(seen, parts),
         };
         for part in &parts.all {
             chronology.reach(part.text, part.newest.as_ref().map(|time| time.value));
@@ -100,7 +107,7 @@ impl<'a> Chronology<'a> {
     fn compare_with_dump(&self, number: u32, part: &Part, dumped: Stamp) -> Ordering {
         if self.printed_by.get(&number).is_some_and(|latest| *latest < dumped) {
             Ordering::Less
-        } else if self.reached.get(&part.text).is_some_and(|time| *time > dumped) {
+        } else if self.reached.get(&part.text).is_some_and(|time| *time > dumped) || self.with_new_revision.contains(&part.text) {
             Ordering::Greater
         } else {
             Ordering::Equal
@@ -171,6 +178,27 @@ impl<'a> Chronology<'a> {
             *reached = time.max(*reached);
         }
     }
+}
+
+/// A dump also lists the earlier `ReplicaSets` of a Deployment, so a pod of any other was created afterwards.
+fn texts_with_new_revision(seen: &[Observed], parts: &Parts) -> BTreeSet<SourceId> {
+    let is_dumped = |observed: &&Observed| parts.get(observed.part).is_some_and(|part| part.dump.is_some());
+    if parts.all.iter().all(|part| part.dump.is_some()) || parts.all.iter().all(|part| part.dump.is_none()) {
+        return BTreeSet::new();
+    }
+    let mut revisions: BTreeMap<WorkloadId<'_>, BTreeSet<&str>> = BTreeMap::new();
+    for id in seen.iter().filter(is_dumped).filter_map(|observed| observed.what.id()).filter(|id| id.kind == Kind::ReplicaSet) {
+        revisions.entry(WorkloadId::of(id)).or_default().insert(&id.name);
+    }
+    let mut texts = BTreeSet::new();
+    for observed in seen.iter().filter(|observed| !is_dumped(observed)) {
+        if let Observation::Pod(pod) = &observed.what
+            && revisions.get(&WorkloadId::of(&pod.id)).zip(replica_set(pod)).is_some_and(|(known, own)| !known.contains(own))
+        {
+            texts.extend(parts.get(observed.part).map(|part| part.text));
+        }
+    }
+    texts
 }
 
 /// Whether two commands may have asked different clusters or namespaces, whose objects can have the same names.

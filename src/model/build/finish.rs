@@ -20,9 +20,11 @@ use crate::model::build::observed::{Observation, Observed, sorted};
 use crate::model::build::origins::origins;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::partition::partition;
+use crate::model::build::relapses::relapses;
 use crate::model::build::reported_pods;
 use crate::model::build::specs::Specs;
 use crate::model::build::superseded::Superseded;
+use crate::model::build::texts::SHARED;
 use crate::model::build::texts::is_paste;
 use crate::model::build::uids::events_of_predecessors;
 use crate::model::build::{by_events, current, platform, scope, subject, topology};
@@ -148,6 +150,7 @@ impl Input {
             revisions: take_revisions(specs, parts, at),
             cautions: self.cautions.clone(),
             activity: logs.activity.clone(),
+            relapses: relapses(&seen),
             ..Provenance::default()
         };
         let mut cluster = Cluster { name, log_texts: of_parts(&logs.texts, &is_own).cloned().collect(), provenance, ..Cluster::default() };
@@ -264,7 +267,7 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, running: &[&Seen<Obj
     reported_pods::add(cluster, running);
     subject::from_states(cluster, parts);
     complete(cluster);
-    cluster.provenance.client = Client::new(cluster);
+    cluster.provenance.client = Client::new(cluster, parts.all.iter().any(|part| part.context.path.starts_with(SHARED)));
 }
 
 /// The connection flags of kubectl. If commands differ, prefer flags that name the cluster, then the shortest: impersonation in one command

@@ -97,6 +97,8 @@ impl Sink for Builder {
         match record {
             // These belong to no part.
             Record::ContextSwitch(line) => self.cautions.last_switch = Some(line),
+            Record::ShellMove(line) => self.cautions.last_move = Some(line),
+            Record::StaleContext => self.cautions.has_stale_context = true,
             Record::EmptyLog(command) => self.cautions.empty_logs.push(redact::value("", command).into_owned()),
             _ if self.ignored() => {}
             Record::Alert(alert) => self.see(Observation::Alert(Box::new(alert.clone()))),

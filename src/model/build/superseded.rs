@@ -47,6 +47,10 @@ impl Superseded {
         let overlapping = LazyCell::new(|| {
             seen.chunk_by(same).filter(|sightings| sightings.len() > 1).flatten().map(|sighting| sighting.part).collect::<BTreeSet<_>>()
         });
+        let all_lists = LazyCell::new(|| {
+            let is_of_pods = |observed: &&Observed| matches!(&observed.what, Observation::Listing(list) if list.kind == Kind::Pod);
+            seen.iter().filter(is_of_pods).map(|observed| observed.part).collect::<BTreeSet<_>>()
+        });
         let groups = LazyCell::new(|| ApiGroups::new(seen, chronology.parts, specs));
         let (mut ready, mut elsewhere) = (ReadyPods::new(), BTreeMap::new());
         let rollouts = finished_rollouts(seen);
@@ -103,7 +107,12 @@ impl Superseded {
             let is_replaced = !successors.is_empty() && successors.iter().all(|pod| pod.is_well() == Some(true));
             let shows_reason = logged.contains(id.name.as_str())
                 || sightings.iter().any(|sighting| matches!(&sighting.what, Observation::Pod(pod) if !pod.containers.is_empty()));
-            if shows_reason && successors.iter().any(|pod| lacks_reason_of(pod, &last.what)) {
+            // If the workload has been well in between, the new failure is another one.
+            let was_well = |between: u32| {
+                let pods = pods_in(between);
+                !pods.is_empty() && pods.iter().all(|pod| pod.is_well() == Some(true)) && chronology.is_newer(between, last.part)
+            };
+            if shows_reason && successors.iter().any(|pod| lacks_reason_of(pod, &last.what)) && !all_lists.iter().copied().any(was_well) {
                 continue;
             }
             // Without its command, the list may be filtered. A sibling that was ready before replaces nothing.

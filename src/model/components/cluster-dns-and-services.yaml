@@ -16,7 +16,7 @@
   prefixes: [coredns, rke2-coredns-rke2-coredns]
   images: [coredns]
   source: kubernetes/website content/en/docs/concepts/cluster-administration/addons.md
-  check: kubectl get endpointslices -n kube-system -l k8s-app=kube-dns
+  check: kubectl get pods,endpointslices -n kube-system -l k8s-app=kube-dns
   talks: [kube-apiserver]
   en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'If no replica is left, DNS lookups from pods fail. Connections by IP address still work.']
   zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, 所有副本都停止后，Pod 无法解析域名，但仍可通过 IP 地址连接。]
@@ -27,7 +27,7 @@
   prefixes: [kube-dns]
   images: [k8s-dns-kube-dns, k8s-dns-kube-dns-amd64]
   source: kubernetes/website content/en/docs/tasks/administer-cluster/nodelocaldns.md
-  check: kubectl get endpointslices -n kube-system -l k8s-app=kube-dns
+  check: kubectl get pods,endpointslices -n kube-system -l k8s-app=kube-dns
   talks: [kube-apiserver]
   en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'If no replica is left, DNS lookups from pods fail. Connections by IP address still work.']
   zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, 所有副本都停止后，Pod 无法解析域名，但仍可通过 IP 地址连接。]

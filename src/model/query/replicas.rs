@@ -51,12 +51,13 @@ pub struct Serving<'a> {
     pub name: String,
     /// Those that should run.
     pub pods: Vec<&'a Pod>,
+    cluster: &'a Cluster,
 }
 
 impl<'a> Serving<'a> {
     /// The ready pods, without those that are `down`.
     pub fn ready(&self, down: &Set<&ObjectRef>) -> Vec<&'a Pod> {
-        self.pods.iter().copied().filter(|pod| pod.is_ready() == Some(true) && !down.contains(&&pod.id)).collect()
+        self.pods.iter().copied().filter(|pod| self.cluster.is_serving(pod) == Some(true) && !down.contains(&&pod.id)).collect()
     }
 }
 
@@ -64,15 +65,14 @@ impl<'a> Replicas<'a> {
     /// Finds the pods of all Services. Those of a workload are found on demand: an incident touches few in a large cluster.
     pub fn new(cluster: &'a Cluster) -> Self {
         let mut res = Self { cluster, workloads: None, services: Vec::new(), services_of: Map::new(), unready: 0 };
-        res.unready = cluster.noteworthy_pods().filter(|pod| !pod.is_over() && pod.is_ready() != Some(true)).count();
-        let silent = cluster.nodes.values().filter(|node| node.is_ready() == Some(false));
-        res.unready +=
-            silent.flat_map(|node| cluster.pods_on(&node.id.name)).filter(|pod| !pod.is_over() && pod.is_ready() == Some(true)).count();
+        let lost = cluster.nodes.values().filter(|node| cluster.is_lost(node)).flat_map(|node| cluster.pods_on(&node.id.name));
+        let unready = cluster.noteworthy_pods().chain(lost).filter(|pod| !pod.is_over() && cluster.is_serving(pod) != Some(true));
+        res.unready = unready.map(|pod| &pod.id).collect::<BTreeSet<_>>().len();
         let mut pairs: Vec<(&ObjectRef, usize)> = Vec::new();
         for service in cluster.others_of(&Kind::Service).filter(|it| cluster.graph.selection(&it.id).is_some()) {
             let pods: Vec<&Pod> = pods_behind(cluster, &service.id).into_iter().filter(|pod| !pod.is_over()).collect();
             pairs.extend(pods.iter().map(|pod| (&pod.id, res.services.len())));
-            res.services.push(Serving { name: ObjectRef::path(service.id.namespace.as_deref(), &service.id.name), pods });
+            res.services.push(Serving { name: ObjectRef::path(service.id.namespace.as_deref(), &service.id.name), pods, cluster });
         }
         pairs.order();
         for (pod, service) in pairs {
@@ -103,7 +103,7 @@ impl<'a> Replicas<'a> {
             Some(all) => all.get(&workload)?.clone(),
             None => workload.replicas(self.cluster).filter(|pod| !pod.is_over()).collect(),
         };
-        (!pods.is_empty()).then(|| Serving { name: ObjectRef::path(namespace, name), pods })
+        (!pods.is_empty()).then(|| Serving { name: ObjectRef::path(namespace, name), pods, cluster: self.cluster })
     }
 
     /// The Services that select any of these pods, if the text shows selectors and labels.

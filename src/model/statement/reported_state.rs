@@ -71,6 +71,7 @@ fn is_built_in_problem(object: &Other, sign: &Sign<'_>) -> bool {
         (Kind::Deployment, "Available") => status == "False" && object.replicas().is_none(),
         (Kind::HorizontalPodAutoscaler, "ScalingLimited") => reason == "TooManyReplicas" && object.at("spec.maxReplicas").is_none(),
         (Kind::Job, "Suspended") => status == "True",
-        (kind, name) => is_bad(kind, name, status),
+        // False is the normal state of a condition such as `Unused`.
+        (kind, name) => is_bad(kind, name, status) && conditions::is_problem(sign),
     }
 }

@@ -109,6 +109,11 @@ pub(super) fn judged(sign: Sign<'_>) -> Option<Sign<'_>> {
     Some(Sign { state, weight, ..sign })
 }
 
+/// Whether the name of a condition that does not hold says that this is bad, or its reason or message names a problem.
+pub(crate) fn is_problem(sign: &Sign<'_>) -> bool {
+    matches!(polarity(sign.field), State::Good | State::Bad) || sign.names_failure() || describes_problem(sign)
+}
+
 /// Without a time, nothing could show that it has lasted too long.
 fn is_under_way(sign: &Sign<'_>) -> bool {
     sign.since.is_some() && state_of(sign.reason) == State::Progressing && !has_failure(sign.text) && !describes_problem(sign)

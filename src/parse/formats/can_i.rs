@@ -7,6 +7,7 @@
 //! ```
 
 use crate::base::i18n::Phrase;
+use crate::base::i18n::Text;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::sign::matches_sign;
@@ -16,9 +17,13 @@ use crate::parse::objects::emit::configuration;
 use crate::parse::record::{Level, LogLine, LogOf, Message, MessageClass, Record};
 use crate::parse::table::header::header;
 use crate::phrase;
+use crate::text;
 
 /// Output about kubectl itself rather than about the cluster.
 pub const FORMAT: Shapes = Shapes(SHAPES);
+
+/// Describes the output of `-o jsonpath` and templates, whose values have no known meaning.
+pub(crate) const REQUESTED_VALUES: Text = text!("requested values", "所查询的值");
 
 /// Outputs whose lines are only counted.
 #[derive(Clone, Copy)]
@@ -46,7 +51,7 @@ const SHAPES: &[Shape] = &[
         goes_on: |line| !line.is_empty(),
         counts: |_| false,
         format: "table",
-        words: |_| phrase!("requested values", "所查询的值"),
+        words: |_| REQUESTED_VALUES.phrase(),
     },
     Shape {
         begins: |look, context| context.asked.verb == "api-resources" && is_word(look.text(0)),

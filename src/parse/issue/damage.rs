@@ -62,3 +62,8 @@ pub(crate) fn damaged_row() -> Phrase {
 pub(crate) fn without_rows() -> Phrase {
     phrase!("The table has a header but no rows. Copy the whole output.", "只有表头，没有数据行。请复制完整的输出。",)
 }
+
+/// The message for text after an object on its last line.
+pub(crate) fn left_out() -> Phrase {
+    phrase!("The text after the object on this line was skipped.", "这一行中对象后面的内容已略过。")
+}

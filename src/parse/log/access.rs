@@ -23,7 +23,7 @@ use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::message_of_line;
 use crate::parse::record::Level;
 
-pub(super) use fields::has_failed_url;
+pub(super) use fields::{has_failed_call, has_failed_url};
 
 pub(crate) const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS"];
 /// These are also ordinary verbs, so in a text they count only beside a target and a status.

@@ -23,6 +23,8 @@ pub struct Owner {
     pub name: Option<Rc<str>>,
     /// The container or program.
     pub program: Option<Rc<str>>,
+    /// Whether the command, a header or the path has named a pod.
+    is_pod: bool,
     /// Whether lines have named an owner, and whether they named several.
     named: bool,
     mixed: bool,
@@ -44,7 +46,16 @@ impl Owner {
         };
         let own = |value: Option<&str>| value.filter(|it| !it.is_empty()).map(Rc::from);
         let program = own(program).or_else(|| own(name.and_then(program_of_pod))).or_else(|| program_ahead(how, look));
-        Self { namespace: own(namespace), name: own(name), program, named: false, mixed: false }
+        let is_pod = match how {
+            LogEvidence::Asked => context.typed.command.is_kubectl() && context.asked.verb == "logs",
+            _ => namespace.is_some() && name.is_some(),
+        };
+        Self { namespace: own(namespace), name: own(name), program, is_pod, named: false, mixed: false }
+    }
+
+    /// A program in a pod can write lines in syslog's form. Their host is no node.
+    pub fn without_own_host<'a>(&self, line: Line<'a>) -> Line<'a> {
+        if self.is_pod || !line.pod.is_empty() { Line { host: "", ..line } } else { line }
     }
 
     /// The owner of one line.

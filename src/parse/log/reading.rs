@@ -259,6 +259,7 @@ impl Reading for LogReading {
         let whole = whole.or_else(|| if loud_fields { unwrapped(look) } else { with_output(look) });
         let (text, lines) = whole.as_ref().map_or((text, 1), |(text, lines)| (text.as_str(), *lines));
         if let Some(line) = if whole.is_some() { line(text) } else { shaped } {
+            let line = self.owner.without_own_host(line);
             // klog writes month, day and time after a single letter.
             let time = if line.body == Body::Klog { line.rest.get(1..14).unwrap_or_default() } else { line.time };
             if !time.is_empty() {

@@ -1,7 +1,8 @@
 //! User-facing text of the comparison.
 
 use crate::base::i18n::{Phrase, Text};
-use crate::compare::comparison::{Chapter, KnownBy, Turn};
+use crate::compare::comparison::{Chapter, KnownBy};
+use crate::diagnose::outcome::Outcome;
 use crate::{phrase, text};
 
 pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
@@ -23,18 +24,19 @@ pub const UNKNOWN: Text = text!("No kubectl output found in the other text.", "�
 
 /// `2 fixed, 0 new, 1 unchanged`, counted in incidents. The rarer outcomes appear only if they occur.
 pub fn tally(story: &[Chapter]) -> Phrase {
-    let count = |fate: Turn| story.iter().filter(|it| it.fate == fate).count();
+    let count = |fate: Outcome| story.iter().filter(|it| it.fate == fate).count();
     let mut tally = phrase!(
         "{fixed} fixed, {new} new, {same} unchanged",
         "{fixed} 起已修复，{new} 起新增，{same} 起未变",
-        fixed = count(Turn::Over),
-        new = count(Turn::New),
-        same = count(Turn::Still),
+        fixed = count(Outcome::Resolved),
+        new = count(Outcome::New),
+        same = count(Outcome::Unchanged),
     );
     let rare = [
-        (count(Turn::Grown), text!("worse", "起加重")),
-        (count(Turn::Eased), text!("improved", "起好转")),
-        (count(Turn::FirstShown) + count(Turn::NotShown), text!("not comparable", "起无法比较")),
+        (count(Outcome::Worse), text!("worse", "起加重")),
+        (count(Outcome::Gone), text!("gone", "起已消失")),
+        (count(Outcome::Eased), text!("improved", "起好转")),
+        (count(Outcome::FirstShown) + count(Outcome::NotShown), text!("not comparable", "起无法比较")),
     ];
     for (n, word) in rare.into_iter().filter(|(n, _)| *n > 0) {
         tally = phrase!("{before}, {n} {word}", "{before}，{n} {word}", before = tally, n = n, word = word.phrase());
@@ -68,17 +70,18 @@ pub fn changes(count: usize) -> Phrase {
 mod tests {
     use super::tally;
     use crate::base::i18n::Phrase;
-    use crate::compare::comparison::{Chapter, Trend, Turn};
+    use crate::compare::comparison::{Chapter, Trend};
     use crate::diagnose::finding::Severity;
+    use crate::diagnose::outcome::Outcome;
 
-    fn chapter(fate: Turn) -> Chapter {
+    fn chapter(fate: Outcome) -> Chapter {
         Chapter { fate, trend: Trend::Neutral, severity: Severity::Warning, headline: Phrase::default(), points: Vec::new() }
     }
 
     #[test]
     fn the_tally_counts_every_incident() {
-        assert_eq!(tally(&[Turn::Over, Turn::Over, Turn::Still].map(chapter)).en, "2 fixed, 0 new, 1 unchanged");
-        let mixed = tally(&[Turn::New, Turn::Grown, Turn::NotShown].map(chapter));
+        assert_eq!(tally(&[Outcome::Resolved, Outcome::Resolved, Outcome::Unchanged].map(chapter)).en, "2 fixed, 0 new, 1 unchanged");
+        let mixed = tally(&[Outcome::New, Outcome::Worse, Outcome::NotShown].map(chapter));
         assert_eq!(mixed.en, "0 fixed, 1 new, 0 unchanged, 1 worse, 1 not comparable");
         assert_eq!(mixed.zh, "0 起已修复，1 起新增，0 起未变，1 起加重，1 起无法比较");
     }

@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
-use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend, Turn};
+use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend};
 use crate::diagnose::finding::Evidence;
+use crate::diagnose::outcome::Outcome;
 use crate::model::object_ref::ObjectRef;
 use crate::ui::compare::strings;
 use crate::ui::context::App;
@@ -125,7 +126,7 @@ fn name(inputs: &[Input]) -> Phrase {
 fn point(app: &App, it: &Point) -> Html {
     html! {
         <>
-            <p class={(it.fate == Turn::Still).then_some("soft")}>{ select(app, &it.objects, &app.p(&it.what)) }</p>
+            <p class={(it.fate == Outcome::Unchanged).then_some("soft")}>{ select(app, &it.objects, &app.p(&it.what)) }</p>
             { sides(app, it.before.as_slice(), it.after.as_slice()) }
         </>
     }

@@ -146,6 +146,7 @@ mod tests {
         let difference = |name: &str, fate, trend| Difference {
             fate,
             trend,
+            is_of_spec: false,
             name: name.to_owned(),
             objects: vec![pod(name)],
             what: Phrase::default(),

@@ -5,7 +5,8 @@ use yew::prelude::*;
 use crate::base::command_line::CommandLine;
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::follow_up::{Answer, Outcome, Round};
+use crate::diagnose::follow_up::{Answer, Round};
+use crate::diagnose::outcome::Outcome;
 use crate::model::pod_count::PodCount;
 use crate::report::{BlockReport, SourceReport};
 use crate::ui::context::App;
@@ -87,22 +88,22 @@ pub(super) fn what_changed(summary: &ReportSummary<'_>, round: &Round) -> Phrase
         Outcome::Confirmed => phrase!("{output} confirms the fault.", "{output}证实了该故障。", output = output),
         Outcome::Explained => phrase!("{output} shows the cause.", "{output}显示了故障原因。", output = output),
         Outcome::Refuted => phrase!("{output} rules out an earlier finding.", "{output}排除了先前的一项结论。", output = output),
-        Outcome::Over if is_all("log") && proves_requests(&summary.diagnosis, first) => {
+        Outcome::Resolved if is_all("log") && proves_requests(&summary.diagnosis, first) => {
             phrase!("The log shows that requests succeed.", "日志显示请求已恢复成功。")
         }
-        Outcome::Over => phrase!("{output} shows a recovery.", "{output}显示有故障已恢复。", output = output),
-        Outcome::Found => phrase!("{output} shows a new fault.", "{output}显示了新的故障。", output = output),
+        Outcome::Resolved => phrase!("{output} shows a recovery.", "{output}显示有故障已恢复。", output = output),
+        Outcome::New => phrase!("{output} shows a new fault.", "{output}显示了新的故障。", output = output),
         Outcome::Narrowed => phrase!("{output} changes the advice.", "已根据{output}更新建议。", output = output),
-        Outcome::Checked => unchanged(&output),
+        Outcome::Unchanged => unchanged(&output),
         Outcome::Unconfirmed => phrase!(
             "{output} shows a change, but does not prove the repair yet.",
             "{output}显示已有变更，但还不能证明故障已修复。",
             output = output
         ),
         Outcome::PartlyChecked => phrase!("{output} answers a part of the check.", "{output}完成了一部分检查。", output = output),
-        Outcome::Changed => phrase!("{output} changes the answer.", "{output}改变了结论。", output = output),
         Outcome::Seen => typed_answer(&blocks, first, answer_strings::SAID_YES),
         Outcome::Unseen => typed_answer(&blocks, first, answer_strings::SAID_NO),
+        _ => phrase!("{output} changes the answer.", "{output}改变了结论。", output = output),
     }
 }
 

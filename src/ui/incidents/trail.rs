@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::follow_up::{Answer, Outcome, Round};
+use crate::diagnose::follow_up::{Answer, Round};
+use crate::diagnose::outcome::Outcome;
 use crate::export::words::ALREADY_CHECKED;
 use crate::report::excerpt::typed_command;
 use crate::ui::context::App;
@@ -44,14 +45,14 @@ fn sign(outcome: Outcome) -> (&'static str, Text) {
         Outcome::Confirmed => ("is-broken", headline_strings::CONFIRMED),
         Outcome::Explained => ("is-look", headline_strings::EXPLAINED),
         Outcome::Refuted => ("is-ok", headline_strings::REFUTED),
-        Outcome::Over => ("is-ok", headline_strings::RECOVERED),
-        Outcome::Found => ("is-broken", headline_strings::FOUND),
+        Outcome::Resolved => ("is-ok", headline_strings::RECOVERED),
+        Outcome::New => ("is-broken", headline_strings::FOUND),
         Outcome::Narrowed => ("is-look", answer_strings::NARROWED),
-        Outcome::Checked => ("is-info", answer_strings::CHECKED),
+        Outcome::Unchanged => ("is-info", answer_strings::CHECKED),
         Outcome::PartlyChecked => ("is-info", ALREADY_CHECKED),
-        Outcome::Unconfirmed | Outcome::Changed => ("is-look", answer_strings::CHANGED),
         Outcome::Seen => ("is-info", answer_strings::SAID_YES),
         Outcome::Unseen => ("is-info", answer_strings::SAID_NO),
+        _ => ("is-look", answer_strings::CHANGED),
     }
 }
 

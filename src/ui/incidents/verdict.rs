@@ -23,6 +23,7 @@ use crate::ui::share::assistant::hand_over;
 use crate::ui::share::export::copies_summary;
 use crate::ui::shell::strings as page;
 use crate::ui::state::headline::Headline;
+use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_text};
 use crate::{phrase, text};
@@ -91,6 +92,7 @@ fn without_incident(app: &App, diagnosis: &Diagnosis, headline: &Headline) -> Ht
         <>
             if let Some((note, past)) = past { { story(app, note, past) } }
             if let Some(note) = note { { note_answer(app, note) } }
+            if !diagnosis.unjudged.is_empty() { <div class="unexplained">{ for diagnosis.unjudged.iter().map(|line| evidence_line(app, line, false)) }</div> }
             if diagnosis.incidents.is_empty() { { unexplained(app, &diagnosis.unexplained) } }
             if let Some(change) = diagnosis.last_change.as_ref().filter(|_| past.is_none()) { <p class="last-change">{ prose(&app.p(change)) }</p> }
             if past.is_some() { { copy_summary(app) } } else { { next_step(app, &app.state.next_step(), &[], headline.verdict == Verdict::Healthy) } }

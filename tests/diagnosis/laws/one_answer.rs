@@ -1,8 +1,8 @@
 //! One answer: every output has the same state and headline, and no decision depends on the wording.
 
-use porthole::base::i18n::Lang;
+use porthole::base::i18n::{Lang, Phrase};
 use porthole::export::compose::summary::summary;
-use porthole::internal::{MIN_ASSISTANT_SIZE, Source, assistant_text, headlines, with_placeholders};
+use porthole::internal::{MIN_ASSISTANT_SIZE, Outgoing, Source, assistant_text, headlines, with_placeholders};
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
@@ -10,6 +10,7 @@ use porthole::{compose, json, markdown};
 use serde_json::Value;
 
 use super::*;
+use crate::support::program::{fed, out};
 
 /// Without punctuation, which Markdown escapes.
 fn letters(text: &str) -> String {
@@ -37,14 +38,47 @@ fn every_output_has_the_headline() {
                 if has_several { headline.get(lang).to_owned() } else { markdown(&summary(&report, lang, &quote).0, lang) },
             ),
             ("--quiet", headlines(&report, lang).into_iter().map(|(_, line)| line).collect()),
-            ("the summary", copied),
             ("the assistant's text", assistant_text(&report, lang, &Source { quote: &quote, lines: None }, &[], MIN_ASSISTANT_SIZE)),
             ("JSON", serde_json::to_value(json(&report, lang, &quote)).unwrap()["headline"].as_str().unwrap().to_owned()),
         ];
         // A doubt about skipped files may follow it, and the summary cuts a long one.
-        let start: String = letters(headline.get(lang).split([';', '；']).next()?).chars().take(80).collect();
-        let lacking: Vec<_> = outputs.iter().filter(|(_, output)| !letters(output).contains(&start)).map(|(name, _)| name).collect();
+        let start = |title: &Phrase| -> String { letters(title.get(lang).split([';', '；']).next().unwrap()).chars().take(80).collect() };
+        let mut lacking: Vec<_> =
+            outputs.iter().filter(|(_, output)| !letters(output).contains(&start(&headline))).map(|(name, _)| *name).collect();
+        // The summary is for other people, so it has the headline without private values.
+        let shared = Outgoing::reduced(&session, &report).report().diagnosis.headline().title;
+        lacking.extend((!letters(&copied).contains(&start(&shared))).then_some("the summary"));
         (report.understood() && !lacking.is_empty()).then(|| format!("{lacking:?} lack {:?}", headline.en))
+    });
+}
+
+#[test]
+fn the_exit_code_agrees_with_the_answer() {
+    check(&pastes(), Just(()), |text, ()| {
+        let output = fed(&["diagnose", "-q", "--fail-on", "warning", "-"], text.as_bytes());
+        let (code, answer) = (output.status.code()?, out(&output));
+        let has_warning = answer.lines().any(|line| line.starts_with("Warning  ") || line.starts_with("Critical  "));
+        let is_open = ["Not confirmed yet", "Gone, not repaired", "cannot judge", "not enough"].iter().any(|words| answer.contains(words));
+        let allowed: &[i32] = match answer.as_str() {
+            _ if has_warning => &[3],
+            _ if answer.starts_with("No kubectl output") => &[2],
+            _ if answer.starts_with("No fault found") && answer.lines().count() == 1 => &[0],
+            // The remark below these headlines can be a warning.
+            _ if is_open => &[1, 3],
+            _ if answer.contains("Resolved: ") => &[0, 1, 3],
+            _ => &[0, 1],
+        };
+        (!allowed.contains(&code)).then(|| format!("exit code {code} for {answer}"))
+    });
+}
+
+#[test]
+fn the_healthy_recordings_pass() {
+    let mut healthy = [recordings("fault"), recordings("dump")].concat();
+    healthy.retain(|(name, _)| name.contains("/healthy-"));
+    check(&healthy, Just(()), |text, ()| {
+        let output = fed(&["diagnose", "-q", "--fail-on", "warning", "-"], text.as_bytes());
+        (!output.status.success()).then(|| out(&output))
     });
 }
 

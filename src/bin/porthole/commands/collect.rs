@@ -94,7 +94,7 @@ pub const COLLECT: Command = Command {
     examples: &[
         "kubectl porthole --open",
         "kubectl porthole --context prod -n shop",
-        "porthole collect -A --save cluster.txt --fail-on critical",
+        "porthole collect -A --save cluster.txt --fail-on warning",
     ],
     run,
 };

@@ -45,8 +45,8 @@ pub const DIAGNOSE: Command = Command {
             (
                 "1",
                 text!(
-                    "usage, read or write error; with --fail-on, also if reading stopped at a limit, a collection is incomplete, or all manifests need rendering",
-                    "用法错误或读写失败；使用 --fail-on 时，读取因达到上限而停止、收集不完整或所有清单都需要先渲染也是如此"
+                    "usage, read or write error; with --fail-on, also if input was not read; with --fail-on warning, also if it could not be judged or a repair is not confirmed",
+                    "用法错误或读写失败；使用 --fail-on 时，输入未能读取也是如此；使用 --fail-on warning 时，还包括输入无法判断或修复尚未确认"
                 ),
             ),
             EXIT_NOT_KUBECTL,

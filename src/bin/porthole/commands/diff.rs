@@ -5,8 +5,9 @@ use std::ffi::OsStr;
 use porthole::base::i18n::Phrase;
 use porthole::base::span::Span;
 use porthole::compare::compare;
-use porthole::compare::comparison::{Comparison, Turn};
+use porthole::compare::comparison::Comparison;
 use porthole::diagnose::finding::Severity;
+use porthole::diagnose::outcome::Outcome;
 use porthole::export::clean::printable;
 use porthole::export::compared::compose_comparison;
 use porthole::export::json::compared::compared_json;
@@ -111,6 +112,6 @@ fn read(path: &OsStr, from: u32, options: &Options) -> Result<(Session, Report, 
 
 /// The exit code of a comparison.
 fn verdict(it: &Comparison, fail_on: Option<Severity>) -> u8 {
-    let worse = |least: Severity| it.story.iter().any(|it| matches!(it.fate, Turn::New | Turn::Grown) && it.severity >= least);
+    let worse = |least: Severity| it.story.iter().any(|it| matches!(it.fate, Outcome::New | Outcome::Worse) && it.severity >= least);
     if fail_on.is_some_and(worse) { FOUND } else { 0 }
 }

@@ -261,7 +261,8 @@ fn was_replaced<'a>(cluster: &'a Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
     // A pod's name begins with that of its Job, and the Jobs of a CronJob sort by the time of their schedule.
     let run = |pod: &'a Pod| split_last_part(&pod.id.name).map(|(job, _)| job).filter(|job| without_minute(job).is_some());
-    WorkloadId::of_replica(pod).replicas(cluster).any(|other| other.is_well() == Some(true) && run(other) >= run(pod))
+    let works = |other: &Pod| other.is_well() == Some(true) && (other.has_finished() || !pod.is_run());
+    WorkloadId::of_replica(pod).replicas(cluster).any(|other| works(other) && run(other) >= run(pod))
 }
 
 /// Whether the namespace of the called webhook has been deleted: `https://hook.trial-7.svc:443/…`.

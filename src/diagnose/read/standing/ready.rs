@@ -274,7 +274,7 @@ fn sign_at_start(cluster: &Cluster, rollouts: &Rollouts<'_>, fact: &LogFact, wor
 }
 
 /// Many programs print no level, so a cause that the catalogue knows as harmful counts at any level.
-fn is_known_failure(message: &Message<'_>) -> bool {
+pub(super) fn is_known_failure(message: &Message<'_>) -> bool {
     is_cause(message) && message.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::Warning | Harm::Critical))
 }
 

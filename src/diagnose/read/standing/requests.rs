@@ -77,6 +77,12 @@ impl Outage<'_> {
         2 * self.failed() > self.total()
     }
 
+    /// Whether no route and no replica of its backend has answered a request since the failures began.
+    pub(crate) fn have_all_failed(&self, cluster: &Cluster) -> bool {
+        let has_other_successes = self.other_routes.values().any(|count| *count > 0) || !self.working_replicas(cluster).is_empty();
+        self.failed() >= TREND && self.failed() == self.total() && !has_other_successes
+    }
+
     /// The time of the first failure that was counted.
     pub(crate) fn since(&self) -> Option<Stamp> {
         self.by_pod.values().filter_map(|requests| exact_time(requests.first()?)).min()

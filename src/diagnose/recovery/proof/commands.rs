@@ -6,9 +6,8 @@ use crate::base::command_line::CommandLine;
 use crate::base::order::Set;
 use crate::base::span::Span;
 use crate::diagnose::prelude::*;
-use crate::diagnose::read::standing::course::MISSED_REPEATS;
 use crate::diagnose::recovery::proof::logs::is_complaint;
-use crate::diagnose::recovery::proof::{NewerOutputs, Outcome};
+use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::log_fact::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 use crate::model::provenance::Origin;
@@ -16,37 +15,53 @@ use crate::model::provenance::Origin;
 #[derive(Clone, Copy)]
 pub(super) struct Run<'a> {
     origin: &'a Origin,
-    has_succeeded: bool,
+    has_failed: bool,
+    /// Whether no format reads its output, or a part of it.
+    is_unjudged: bool,
 }
 
 impl NewerOutputs<'_> {
     /// Tests the last run of a command, or of any kubectl command that needs the API server.
-    pub(in crate::diagnose::recovery) fn has_successful_run(&self, failed: &Origin, must_be_same: bool) -> Outcome {
-        let all = self.runs.get_or_init(|| runs_by_command(self.now));
-        let runs = all.get(&must_be_same.then(|| failed.typed.canonical())).map_or(&[][..], Vec::as_slice);
-        let Some(last) = runs.last().filter(|last| (self.has)(last.origin.start)) else { return Outcome::Unproved(say!(lacks_run)) };
-        if !last.has_succeeded {
-            return Outcome::Fails;
+    pub(in crate::diagnose::recovery) fn has_successful_run(&self, failed: &Origin, must_be_same: bool) -> TestResult {
+        let runs = self.runs_of(must_be_same.then_some(failed));
+        let Some(last) = runs.last().filter(|last| (self.has)(last.origin.start)) else { return TestResult::Unproved(say!(lacks_run)) };
+        if last.has_failed {
+            TestResult::Fails
+        } else if failed.host != last.origin.host || failed.typed.has_sudo != last.origin.typed.has_sudo {
+            TestResult::Unproved(say!(lacks_run))
+        } else if !must_be_same {
+            TestResult::Works(last.origin.start, say!(answers))
+        } else if last.is_unjudged {
+            TestResult::Unproved(say!(lacks_sign))
+        } else {
+            TestResult::Works(last.origin.start, say!(succeeds))
         }
-        if failed.host != last.origin.host || failed.typed.has_sudo != last.origin.typed.has_sudo {
-            return Outcome::Unproved(say!(lacks_run));
-        }
-        if !must_be_same {
-            return Outcome::Works(last.origin.start, say!(answers));
-        }
-        match missing_successes(runs).filter(|_| is_request(&failed.typed)) {
-            Some(n) => Outcome::Unproved(say!(lacks_more_runs, n)),
-            None => Outcome::Works(last.origin.start, say!(succeeds)),
-        }
+    }
+
+    /// Whether a command was run again, and has printed something other than an error or a sign of success.
+    pub(in crate::diagnose::recovery) fn has_unjudged_run(&self, failed: &Origin) -> bool {
+        let runs = self.runs_of(Some(failed));
+        // Another answer is no sign of a change if the answers alternate anyway.
+        let alternates = runs.array_windows().any(|[before, after]| !before.has_failed && after.has_failed);
+        !alternates && runs.last().is_some_and(|last| (self.has)(last.origin.start) && last.is_unjudged && !last.has_failed)
+    }
+
+    /// Whether each run of a request got an answer without an error; empty for any other command.
+    pub(in crate::diagnose::recovery) fn results_of_request(&self, failed: &Origin) -> Vec<bool> {
+        self.runs_of(Some(failed)).iter().filter(|_| is_request(&failed.typed)).map(|run| !run.has_failed).collect()
+    }
+
+    fn runs_of(&self, command: Option<&Origin>) -> &[Run<'_>] {
+        self.runs.get_or_init(|| runs_by_command(self.now)).get(&command.map(key)).map_or(&[], Vec::as_slice)
     }
 }
 
-/// If a request has failed again after a success, it fails only now and then. It must then succeed much more often in a row than it did.
-fn missing_successes(runs: &[Run<'_>]) -> Option<usize> {
-    let mut streaks: Vec<usize> = runs.split(|run| !run.has_succeeded).skip(1).map(<[Run<'_>]>::len).collect();
-    let current = streaks.pop()?;
-    let needed = streaks.into_iter().max()? * MISSED_REPEATS as usize;
-    needed.checked_sub(current).filter(|missing| *missing > 0)
+/// Equal for all runs of a command. A request stays the same if the user adds an option that prints its status.
+fn key(origin: &Origin) -> String {
+    let typed = &origin.typed;
+    let url = typed.operands.iter().chain(&typed.passed_on).find(|word| word.contains("://")).filter(|_| typed.inner_program() == "curl");
+    let pod = typed.operands.first().filter(|_| typed.is_kubectl());
+    url.map_or_else(|| typed.canonical(), |url| format!("{url} {}", pod.map_or("", String::as_str)))
 }
 
 /// A command that changes something meets another state each time, so its earlier results say nothing about chance.
@@ -62,21 +77,23 @@ fn waits(command: &CommandLine) -> bool {
 
 fn runs_by_command(cluster: &Cluster) -> BTreeMap<Option<String>, Vec<Run<'_>>> {
     let provenance = &cluster.provenance;
-    let mut errors = provenance.doubtful_outputs.clone();
+    let mut errors = Vec::new();
     errors.extend(cluster.messages.iter().filter(|message| !message.text.starts_with("Warning")).map(|message| message.span));
     errors.extend(cluster.logs.iter().filter(|fact| is_complaint(fact)).map(|fact| fact.last_span));
     errors.extend(cluster.checks.iter().filter(|check| !check.passed).map(|check| check.span));
     let start_of = |line: Span| Some(provenance.origin(line)?.start);
     let failed: Set<Span> = errors.into_iter().filter_map(start_of).collect();
+    let unjudged = provenance.unjudged.iter().filter_map(|output| start_of(*output.lines.first()?));
+    let unjudged: Set<Span> = unjudged.collect();
     let listing: Set<Span> = cluster.scope.listings.iter().filter_map(|list| start_of(list.span)).collect();
     let last_lines = [ROLLOUT_DONE, DRAIN_DONE, WAIT_DONE].into_iter().flat_map(|signature| cluster.logs_meaning(signature));
     let finished: Set<Span> = last_lines.filter_map(|line| start_of(line.last_span)).collect();
     let mut runs: BTreeMap<_, Vec<Run<'_>>> = BTreeMap::new();
     for origin in &provenance.origins {
         let command = &origin.typed;
-        let has_succeeded = !failed.contains(&origin.start) && (!waits(command) || finished.contains(&origin.start));
-        let run = Run { origin, has_succeeded };
-        runs.entry(Some(command.canonical())).or_default().push(run);
+        let has_failed = failed.contains(&origin.start) || (waits(command) && !finished.contains(&origin.start));
+        let run = Run { origin, has_failed, is_unjudged: unjudged.contains(&origin.start) };
+        runs.entry(Some(key(origin))).or_default().push(run);
         let needs_server = matches!(command.verb.as_str(), "get" | "describe" | "apply" | "cluster-info") && !command.is_dry_run();
         if needs_server || listing.contains(&origin.start) {
             runs.entry(None).or_default().push(run);

@@ -12,7 +12,7 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::course::{MIN_PROGRESS_LINES, MISSED_REPEATS, age, has_ended};
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::failure::{is_shown, writer_of};
-use crate::diagnose::recovery::proof::{NewerOutputs, Outcome};
+use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::identity::WorkloadId;
 use crate::model::log_fact::{LogFact, LogText};
@@ -62,7 +62,7 @@ impl<'a> NewerOutputs<'a> {
             .collect()
     }
 
-    pub(in crate::diagnose::recovery) fn has_successes(&self, pod: &ObjectRef, failing: &Flow) -> Outcome {
+    pub(in crate::diagnose::recovery) fn has_successes(&self, pod: &ObjectRef, failing: &Flow) -> TestResult {
         if let Some(gone) = self.vanished(pod) {
             return gone;
         }
@@ -86,7 +86,7 @@ impl<'a> NewerOutputs<'a> {
             let (last_run, run_before) = (runs.next().unwrap_or_default(), runs.next().unwrap_or_default());
             let is_stray = !outage.is_empty() && run_before.len() >= 2 * TREND && has_recovered(outage.iter().chain(run_before));
             if requests.last().is_some_and(is_bad) && !is_stray {
-                return Outcome::Fails;
+                return TestResult::Fails;
             }
             successes
                 .extend(run_before.iter().filter(|_| is_stray).chain(last_run).filter(|request| !is_before(request.time, last_failure)));
@@ -94,12 +94,12 @@ impl<'a> NewerOutputs<'a> {
         let are_enough = successes.len() >= MIN_SUCCESSES && (outage.is_empty() || has_recovered(outage.iter().chain(&successes)));
         let (name, route) = (WorkloadId::of(pod).name(), failing.route.as_deref().unwrap_or_default());
         match successes.last().filter(|_| are_enough) {
-            Some(last) => Outcome::Works(last.line, say!(requests, n = successes.len(), route, name)),
-            None => Outcome::Unproved(say!(lacks_requests, route, name)),
+            Some(last) => TestResult::Works(last.line, say!(requests, n = successes.len(), route, name)),
+            None => TestResult::Unproved(say!(lacks_requests, route, name)),
         }
     }
 
-    pub(in crate::diagnose::recovery) fn has_clean_log(&self, pod: &ObjectRef, earlier: &LogText, line: Span) -> Outcome {
+    pub(in crate::diagnose::recovery) fn has_clean_log(&self, pod: &ObjectRef, earlier: &LogText, line: Span) -> TestResult {
         if let Some(gone) = self.vanished(pod) {
             return gone;
         }
@@ -131,7 +131,7 @@ impl<'a> NewerOutputs<'a> {
             proof = proof.or(work).or_else(|| self.long_silence(&timed, log, activity).filter(follows_errors));
         }
         let name = WorkloadId::of(pod).name();
-        proof.map_or_else(|| Outcome::Unproved(say!(lacks_log, name)), |line| Outcome::Works(line, say!(clean_log, name)))
+        proof.map_or_else(|| TestResult::Unproved(say!(lacks_log, name)), |line| TestResult::Works(line, say!(clean_log, name)))
     }
 
     /// The last line of a kind of work that did not appear during the fault. A heartbeat or a health check did, and so proves nothing.
@@ -147,8 +147,10 @@ impl<'a> NewerOutputs<'a> {
             let mut same = flows_of(self.then, fault.pod).filter(|old| (old.method, &old.route) == (route.method, &route.route));
             same.any(|old| old.requests.back().is_some_and(|last| !last.has_failed() && during_fault(last.line)))
         };
+        // Requests prove nothing about other work, such as a background task.
+        let is_of_requests = flows_of(self.then, fault.pod).flat_map(|flow| &flow.requests).any(Answered::has_failed);
         let mut work = None;
-        for route in flows_of(self.now, writer).filter(|flow| flow.route.is_some() && !was_served(flow)) {
+        for route in flows_of(self.now, writer).filter(|flow| is_of_requests && flow.route.is_some() && !was_served(flow)) {
             let last = route.requests.back().filter(|last| !last.has_failed() && log.contains_line(last.line));
             work = work.max(last.filter(|last| !is_before(last.time, series.last)).map(|last| last.line));
         }
@@ -184,13 +186,27 @@ impl<'a> NewerOutputs<'a> {
         !self.logs_of(pod).is_empty()
     }
 
+    /// Whether a newer output has the log of this very pod.
+    pub(in crate::diagnose::recovery) fn has_own_log(&self, pod: &ObjectRef) -> bool {
+        self.logs_of(pod).iter().any(|(writer, _)| writer.name == pod.name)
+    }
+
+    /// Whether a newer log of its workload has a successful request, or lines that recur over time. Start-up messages are no work.
+    pub(in crate::diagnose::recovery) fn has_work(&self, pod: &ObjectRef) -> bool {
+        self.logs_of(pod).into_iter().any(|(writer, log)| {
+            let mut last_requests = flows_of(self.now, writer).filter_map(|flow| flow.requests.back());
+            let kinds = self.now.provenance.activity.get(&log.span).map_or(&[][..], |activity| &activity.kinds);
+            last_requests.any(|last| !last.has_failed() && log.contains_line(last.line)) || kinds.iter().any(|kind| kind.is_routine)
+        })
+    }
+
     /// Whether such a log has anything but probes and errors.
     pub(in crate::diagnose::recovery) fn has_active_log(&self, pod: &ObjectRef) -> bool {
         self.logs_of(pod).iter().any(|(_, log)| self.now.provenance.activity.get(&log.span).is_some_and(|activity| activity.lines > 0))
     }
 
-    fn vanished(&self, pod: &ObjectRef) -> Option<Outcome> {
-        Some(self.absence(pod)).filter(|outcome| matches!(outcome, Outcome::Gone(_)) && self.pods(pod).is_empty())
+    fn vanished(&self, pod: &ObjectRef) -> Option<TestResult> {
+        Some(self.absence(pod)).filter(|outcome| matches!(outcome, TestResult::Gone(_)) && self.pods(pod).is_empty())
     }
 
     /// Whether a pod has neither restarted nor been created again under its name.

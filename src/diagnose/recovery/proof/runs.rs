@@ -6,7 +6,7 @@ use crate::base::span::Span;
 use crate::base::strings::{is_generated, scheduled_run, split_last_part};
 use crate::base::time::{Stamp, parse_age};
 use crate::diagnose::prelude::*;
-use crate::diagnose::recovery::proof::{NewerOutputs, Outcome};
+use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::texts::recovery_proof as texts;
 use crate::model::health::Health;
 use crate::model::identity::WorkloadId;
@@ -38,18 +38,18 @@ pub(super) struct Series {
 pub(super) type Completed = BTreeMap<Series, (i64, Span)>;
 
 impl NewerOutputs<'_> {
-    pub(in crate::diagnose::recovery) fn has_later_run(&self, failed: &ObjectRef) -> Outcome {
+    pub(in crate::diagnose::recovery) fn has_later_run(&self, failed: &ObjectRef) -> TestResult {
         let completed = self.completed.get_or_init(|| completed_runs(self.now));
         // Ages count from their own output, so the newer one must still have the failed run.
         for (series, position) in positions(self.now, failed) {
             if let Some((_, line)) = completed.get(&series).filter(|(last, line)| *last > position && (self.has)(*line)) {
-                return Outcome::Works(*line, say!(completed, name = WorkloadId::of_task(failed).name()));
+                return TestResult::Works(*line, say!(completed, name = WorkloadId::of_task(failed).name()));
             }
         }
         if self.then.health(failed) == Health::Harmed {
             return self.has_sound_object(failed);
         }
-        Outcome::Unproved(say!(lacks_object, kind = failed.kind.name(), name = failed.name))
+        TestResult::Unproved(say!(lacks_object, kind = failed.kind.name(), name = failed.name))
     }
 }
 

@@ -9,7 +9,7 @@ use crate::model::cluster::{Cluster, Other};
 use crate::model::identity::{UNKNOWN_KIND, WorkloadId, runs_pods, without_ids};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::pods::{on_lost_node, pod_status};
+use crate::model::query::pods::pod_status;
 use crate::model::query::replicas::{pods_behind, shown_selector};
 use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::spec::{Node, Selector, ServicePort, Spec};
@@ -82,7 +82,7 @@ pub fn owned_pods<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a Pod> {
 /// `None` if no pod shows its readiness.
 fn pods_ready(cluster: &Cluster, pods: &[&Pod]) -> Option<Value> {
     let live = pods.iter().filter(|pod| !pod.is_done() && pod_status(pod) != "Terminating");
-    let states: Vec<bool> = live.filter_map(|pod| Some(pod.is_well()? && !on_lost_node(cluster, pod))).collect();
+    let states: Vec<bool> = live.filter_map(|pod| cluster.is_serving(pod)).collect();
     (!states.is_empty()).then(|| readiness(states.iter().filter(|is_ready| **is_ready).count() as u64, states.len() as u64))
 }
 

@@ -3,7 +3,6 @@
 use crate::base::kind::Kind;
 use crate::base::order::Set;
 use crate::diagnose::finding::{Finding, Severity};
-use crate::diagnose::{Trouble, node_trouble};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pod;
 use crate::layout::diagram::chips::words;
@@ -16,6 +15,7 @@ use crate::layout::site::{Whereabouts, stopped_kubelet};
 use crate::model::component::Role;
 use crate::model::hosting::neutral_store_name;
 use crate::model::node::Node;
+use crate::model::node_trouble::{Trouble, node_trouble};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::records::record;

@@ -9,7 +9,7 @@ const PROGRESS: [&str; 3] = ["Trying ", "Connecting to ", "HTTP request sent"];
 
 /// A status line, or the status that `-w '%{http_code}'` prints.
 pub(super) fn failed_status(context: &Context, line: &str) -> Option<Stated> {
-    if client(context) != "curl" {
+    if context.typed.command.inner_program() != "curl" {
         return None;
     }
     let line = line.trim_start_matches('<').trim();
@@ -32,9 +32,9 @@ pub(in crate::parse::formats) fn interrupted_request(context: &Context, line: &s
     let line = line.trim_start_matches('*').trim();
     let is_waiting = if line.is_empty() {
         // A download prints nothing either.
-        client(context) == "curl" && !context.typed.text.split(' ').any(is_output_option)
+        context.typed.command.inner_program() == "curl" && !context.typed.text.split(' ').any(is_output_option)
     } else {
-        matches!(client(context), "curl" | "wget" | "telnet") && PROGRESS.iter().any(|words| line.starts_with(words))
+        matches!(context.typed.command.inner_program(), "curl" | "wget" | "telnet") && PROGRESS.iter().any(|words| line.starts_with(words))
     };
     is_waiting.then(|| unanswered(context))
 }
@@ -44,12 +44,6 @@ fn is_output_option(word: &str) -> bool {
     word.starts_with(['>', '|'])
         || word.starts_with("--output")
         || word.starts_with('-') && !word.starts_with("--") && word.contains(['o', 'O'])
-}
-
-/// The program that made the request, also if `kubectl exec` ran it.
-fn client(context: &Context) -> &str {
-    let command = &context.typed.command;
-    command.passed_on.first().filter(|_| command.is_kubectl()).unwrap_or(&command.program)
 }
 
 fn unanswered(context: &Context) -> Stated {

@@ -42,6 +42,13 @@ pub(in crate::parse::log) fn has_failed_url(line: &str) -> bool {
     found.has_url && found.request.status >= 500
 }
 
+/// Whether a line has the status of a gRPC call, and that is not OK. Servers log it at any level.
+pub(in crate::parse::log) fn has_failed_call(line: &str) -> bool {
+    let Some((_, rest)) = line.split_once("grpc.code").or_else(|| line.split_once("grpc_code")) else { return false };
+    let code = rest.trim_start_matches(['"', ':', '=', ' ']);
+    code.starts_with(|letter: char| letter.is_ascii_uppercase()) && !code.starts_with("OK")
+}
+
 pub(super) fn read(line: &str) -> Option<Request<'_>> {
     // A line without these has no fields.
     memchr::memchr2(b'=', b'{', line.as_bytes())?;

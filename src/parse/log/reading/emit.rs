@@ -8,7 +8,7 @@ use crate::catalogue::entries::entry;
 use crate::catalogue::schema::{Role, Tag};
 use crate::parse::format::Sink;
 use crate::parse::formats::health::ENDS;
-use crate::parse::log::access::{Request, bare_status, has_failed_url};
+use crate::parse::log::access::{Request, bare_status, has_failed_call, has_failed_url};
 use crate::parse::log::begin::LogEvidence;
 use crate::parse::log::event::warning;
 use crate::parse::log::level::level_of_message;
@@ -70,7 +70,8 @@ impl LogReading {
             && request.is_none()
             && self.owner.owner_of(line).name.is_some()
             && (level == Level::Unknown && !self.has_served && !is_indented(text, line) && begins_with_failure(line.rest)
-                || has_failed_url(text));
+                || has_failed_url(text)
+                || has_failed_call(text));
         let level = if is_unmarked_error { Level::Error } else { level };
         self.emit_mentions(line, level, span, sink);
         let of = self.owner.owner_of(line);

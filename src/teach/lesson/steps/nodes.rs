@@ -95,7 +95,7 @@ fn by_need(cluster: &Cluster) -> Vec<&Pod> {
 /// The number of ready pods, with those that most need attention as evidence.
 fn pods(cluster: &Cluster) -> Case {
     let known = || cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.is_done());
-    let ready = known().filter(|it| it.is_ready() == Some(true)).count();
+    let ready = known().filter(|it| cluster.is_serving(it) == Some(true)).count();
     let case = Case::new().with("ready", ready).with("n", known().count());
     by_need(cluster).iter().fold(case, |case, it| case.show(pod_line(it), Phrase::untranslated(&it.id.name)))
 }

@@ -10,7 +10,7 @@ use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::model::query::pods::{on_lost_node, pod_line, pod_names, pods_of};
+use crate::model::query::pods::{pod_line, pod_names, pods_of};
 use crate::phrase;
 use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input};
@@ -80,7 +80,7 @@ fn answers(it: &Known<'_>) -> Covered {
 }
 
 fn ready(cluster: &Cluster, pod: &Pod) -> bool {
-    pod.is_ready() == Some(true) && !on_lost_node(cluster, pod)
+    cluster.is_serving(pod) == Some(true)
 }
 
 /// The best example Service. Prefers one with several pods, then an application over a cluster component.

@@ -1,0 +1,81 @@
+//! The one gate before "Resolved". A proof counts only if it is from the same place, has passed the same test, and outlasts a relapse.
+
+use crate::base::span::Span;
+use crate::diagnose::prelude::*;
+use crate::diagnose::read::standing::RECENT_SECS;
+use crate::diagnose::read::standing::course::MISSED_REPEATS;
+use crate::diagnose::recovery::failure::Failure;
+use crate::diagnose::recovery::proof::NewerOutputs;
+use crate::diagnose::recovery::same_test::has_changed_test;
+use crate::diagnose::texts::recovery_gate as texts;
+use crate::model::identity::WorkloadId;
+use crate::model::query::pods::pod_line;
+use crate::model::query::workload::replica_set;
+
+/// Why newer outputs in which a failure looks repaired do not prove that.
+pub(super) fn objection(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
+    other_place(failure, later).or_else(|| other_test(failure, later)).or_else(|| relapse(failure, later))
+}
+
+/// The other tests need the same object or the same command, which shows the place.
+fn other_place(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
+    let (pod, line): (&ObjectRef, Span) = match failure {
+        Failure::Start(pod) | Failure::Crash(pod) => (&pod.id, pod_line(pod)),
+        Failure::Logged(pod, _, line) => (pod, *line),
+        Failure::Requests(pod, route) => (pod, route.requests.back()?.line),
+        _ => return None,
+    };
+    let has_context = later.now.names_context() && later.then.access == later.now.access;
+    let is_same = has_context
+        || later.shares_object()
+        || later.has_own_log(pod)
+        || later.restarts().has_command_after(line)
+        || has_younger_pod(pod, later);
+    (!is_same).then(|| say!(other_place))
+}
+
+/// Each age counts from its own output. Another revision shows a change, and the check may have asked for a wait after that.
+fn has_younger_pod(failed: &ObjectRef, later: &NewerOutputs<'_>) -> bool {
+    let age = |pod: &Pod| pod.age_secs.as_ref().map(|age| age.value);
+    let old = later.then.pods.get(failed).cloned().unwrap_or_else(|| Pod::new(failed.clone()));
+    later.pods(failed).into_iter().any(|new| {
+        let wait = if replica_set(new) == replica_set(&old) && age(&old).is_some() { 0 } else { RECENT_SECS };
+        age(new).is_some_and(|secs| secs <= age(&old).unwrap_or_default() + wait)
+    })
+}
+
+fn other_test(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
+    let (Failure::Start(pod) | Failure::Crash(pod)) = failure else { return None };
+    let name = WorkloadId::of(&pod.id).name();
+    let is_new_run = |run: &&Pod| run.is_completed() && !later.then.pods.get(&run.id).is_some_and(Pod::has_finished);
+    if pod.is_run() && later.pods(&pod.id).iter().any(is_new_run) {
+        None
+    } else if pod.is_run() && matches!(failure, Failure::Crash(_)) {
+        Some(say!(lacks_completed_run, name))
+    } else {
+        needs_work(failure, later).then(|| say!(other_test, name))
+    }
+}
+
+/// Whether Ready proves nothing, because the command or the probe that showed the fault was changed, and no log shows work yet.
+pub(super) fn needs_work(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> bool {
+    matches!(failure, Failure::Start(pod) | Failure::Crash(pod) if has_changed_test(pod, later) && !later.has_work(&pod.id))
+}
+
+/// The tests of crashes, requests and logged errors already measure the good period against the earlier ones.
+fn relapse(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
+    let states = |id: &ObjectRef| later.now.provenance.relapses.get(id);
+    match failure {
+        Failure::Start(Pod { id, .. }) | Failure::Object(id) => Some(say!(relapse, name = id.name, n = missing_successes(states(id)?)?)),
+        Failure::Command(origin) => Some(say!(lacks_more_runs, n = missing_successes(&later.results_of_request(origin))?)),
+        _ => None,
+    }
+}
+
+/// What has failed again after a success fails only now and then. It must then succeed much more often in a row than it did.
+fn missing_successes(results: &[bool]) -> Option<usize> {
+    let mut streaks: Vec<usize> = results.split(|has_succeeded| !has_succeeded).skip(1).map(<[bool]>::len).collect();
+    let current = streaks.pop()?;
+    let needed = streaks.into_iter().max()? * MISSED_REPEATS as usize;
+    needed.checked_sub(current).filter(|missing| *missing > 0)
+}
