@@ -39,6 +39,7 @@ impl Remarks {
         } else if let Some(what) = remark.strip_prefix(UNJUDGED) {
             self.unjudged = Some(match what.strip_prefix("output of ") {
                 Some(program) if is_name(program) => UnjudgedKind::Output(program.to_owned()),
+                _ if what == "log" => UnjudgedKind::Log,
                 _ if what == "file" => UnjudgedKind::File,
                 _ => UnjudgedKind::Text,
             });
@@ -57,6 +58,7 @@ impl UnjudgedKind {
         match self {
             Self::Output(program) => format!("{REMARK}{UNJUDGED}output of {program}\n"),
             Self::Text => format!("{REMARK}{UNJUDGED}text\n"),
+            Self::Log => format!("{REMARK}{UNJUDGED}log\n"),
             Self::File => format!("{REMARK}{UNJUDGED}file\n"),
         }
     }

@@ -15,6 +15,8 @@ pub(crate) enum UnjudgedKind {
     Output(String),
     /// Lines without a command, or below kubectl's own output.
     Text,
+    /// A log in which no line is known to show a success.
+    Log,
     /// A file that was skipped or could not be opened.
     File,
 }

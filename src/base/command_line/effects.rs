@@ -39,7 +39,7 @@ pub(crate) fn is_unrelated_to_health(line: &str) -> bool {
             return is_listed(UNRELATED_VERBS, &command.verb) || command.switch().is_some();
         }
         // `echo $?` prints a result, and `echo | openssl …` the output of another program.
-        let is_plain = command.pipes.is_empty() && !(command.program == "echo" && text.contains(['$', '`']));
+        let is_plain = command.pipes.is_empty() && !(command.program == "echo" && ["$?", "$(", "`"].iter().any(|mark| text.contains(mark)));
         is_plain && (is_listed(UNRELATED, &command.program) || command.switch().is_some())
     })
 }

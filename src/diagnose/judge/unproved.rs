@@ -23,6 +23,9 @@ pub(super) fn unjudged(cluster: &Cluster, is_rest_well: bool) -> Option<Doubt> {
     let what = match &last.kind {
         UnjudgedKind::Output(program) => say!(output_of, program),
         UnjudgedKind::Text => say!(part_of_text),
+        // A doubt about one of its lines says more.
+        UnjudgedKind::Log if !is_rest_well => return None,
+        UnjudgedKind::Log => say!(log_without_success),
         UnjudgedKind::File => say!(skipped_file),
     };
     let has_ready_pod = || cluster.pods.values().any(|pod| cluster.is_serving(pod) == Some(true));

@@ -6,7 +6,7 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::course::MISSED_REPEATS;
 use crate::diagnose::recovery::failure::Failure;
 use crate::diagnose::recovery::proof::NewerOutputs;
-use crate::diagnose::recovery::same_test::has_changed_test;
+use crate::diagnose::recovery::same_test::{has_changed_test, has_silenced_log};
 use crate::diagnose::texts::recovery_gate as texts;
 use crate::model::identity::WorkloadId;
 use crate::model::query::pods::pod_line;
@@ -45,6 +45,9 @@ fn has_younger_pod(failed: &ObjectRef, later: &NewerOutputs<'_>) -> bool {
 }
 
 fn other_test(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
+    if let Failure::Logged(pod, ..) = failure {
+        return has_silenced_log(pod, later).then(|| say!(silenced_log, name = WorkloadId::of(pod).name()));
+    }
     let (Failure::Start(pod) | Failure::Crash(pod)) = failure else { return None };
     let name = WorkloadId::of(&pod.id).name();
     let is_new_run = |run: &&Pod| run.is_completed() && !later.then.pods.get(&run.id).is_some_and(Pod::has_finished);
@@ -64,12 +67,21 @@ pub(super) fn needs_work(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> boo
 
 /// The tests of crashes, requests and logged errors already measure the good period against the earlier ones.
 fn relapse(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
-    let states = |id: &ObjectRef| later.now.provenance.relapses.get(id);
     match failure {
-        Failure::Start(Pod { id, .. }) | Failure::Object(id) => Some(say!(relapse, name = id.name, n = missing_successes(states(id)?)?)),
+        Failure::Start(Pod { id, .. }) | Failure::Object(id) => {
+            let states = later.now.provenance.relapses.get(id).cloned().or_else(|| states_by_events(id, later))?;
+            Some(say!(relapse, name = id.name, n = missing_successes(&states)?))
+        }
         Failure::Command(origin) => Some(say!(lacks_more_runs, n = missing_successes(&later.results_of_request(origin))?)),
         _ => None,
     }
+}
+
+/// The events of a node count how often it has become `NotReady`. Its good periods were then too short for any output to show.
+fn states_by_events(id: &ObjectRef, later: &NewerOutputs<'_>) -> Option<Vec<bool>> {
+    later.then.events_about(id).find(|event| id.kind == Kind::Node && event.reason == "NodeNotReady" && event.count > Some(2))?;
+    let since = later.now.sightings(id).iter().filter(|line| (later.has)(**line));
+    Some([false, true, false].into_iter().chain(since.map(|_| true)).collect())
 }
 
 /// What has failed again after a success fails only now and then. It must then succeed much more often in a row than it did.

@@ -3,6 +3,7 @@
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::changed::may_change;
 use crate::diagnose::recovery::proof::NewerOutputs;
+use crate::diagnose::recovery::restart::is_change;
 use crate::model::identity::whole_of;
 use crate::model::provenance::Origin;
 use crate::model::query::pods::{pod_line, pod_status};
@@ -28,6 +29,16 @@ pub(super) fn has_changed_test(failed: &Pod, later: &NewerOutputs<'_>) -> bool {
     later.now.provenance.origins.iter().any(is_typed)
         || later.pods(&failed.id).into_iter().any(|new| later.sighting(&new.id).is_some() && pods_differ(failed, new, &probes))
         || templates_differ(later, &workload, &probes)
+}
+
+/// Whether the last change of a workload's logging has set a level at which errors are no longer logged.
+pub(super) fn has_silenced_log(pod: &ObjectRef, later: &NewerOutputs<'_>) -> bool {
+    let workload = whole_of(later.then, pod);
+    let name = workload.name.rsplit('/').next().unwrap_or_default();
+    let changes = later.now.provenance.origins.iter().filter(|origin| is_change(origin) && origin.command.contains(name));
+    let settings = changes.flat_map(|change| change.command.split_whitespace()).map(str::to_ascii_lowercase);
+    let level = settings.filter_map(|word| Some(word.split_once('=').filter(|(key, _)| key.contains("log"))?.1.to_owned())).next_back();
+    level.is_some_and(|level| matches!(level.as_str(), "off" | "none" | "silent" | "fatal" | "critical"))
 }
 
 /// Whether a patch names the command or one of these probes. A new value for an option leaves the program as it is.
