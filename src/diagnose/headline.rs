@@ -55,10 +55,6 @@ const UNSETTLED_WHY: Text = text!(
     "No rule found a fault, but the input does not show that all is well. Run the same commands again in a few minutes.",
     "没有规则发现故障，但从输入中也看不出一切正常。请过几分钟再执行同样的命令。"
 );
-const UNJUDGED_WHY: Text = text!(
-    "Porthole does not read this kind of output, so it may show a fault. Check it yourself.",
-    "Porthole 不解读这类输出，其中可能显示了故障。请自行检查。"
-);
 const IN_DOUBT_WHY: Text =
     text!("No rule found a fault, but the input does not rule one out.", "没有规则发现故障，但从输入中也无法排除故障。");
 const ERRORS_CONTINUE_WHY: Text = text!(
@@ -127,7 +123,6 @@ impl Diagnosis {
         if let Some(doubt) = self.doubt.clone().filter(|_| self.limit == Some(Limit::TooLarge) || self.is_in_doubt()) {
             let why = match self.limit {
                 Some(Limit::TooLarge) => STOPPED_WHY,
-                _ if !self.unjudged.is_empty() => UNJUDGED_WHY,
                 Some(Limit::Unjudged) => IN_DOUBT_WHY,
                 _ => UNSETTLED_WHY,
             };

@@ -73,15 +73,19 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
     let mostly_failing: Set<&ObjectRef> = outages.iter().filter(|outage| outage.have_most_failed()).map(|outage| outage.subject).collect();
     let all_failing: Set<&ObjectRef> =
         outages.iter().filter(|outage| outage.have_all_failed(cluster)).map(|outage| outage.subject).collect();
+    let has_critical_root =
+        cascades.iter().filter_map(|cascade| candidates.get(cascade.root)).any(|root| root.severity == Severity::Critical);
     let mut usage = Usage::new(cluster);
     for cascade in cascades {
+        // A failed call only says that another program fails, and must not overtake a fault that may be the reason.
+        let may_be_effect = has_critical_root && candidates.get(cascade.root).is_some_and(|root| root.call.is_some());
         let members = cascade.members().filter_map(|at| candidates.get(at)).filter(|it| it.is_alarm());
         let fails_users = members.clone().any(|member| {
             member.has_tag(Tag::FailsRequests)
                 && (cascades.len() == 1 || !candidates.get(cascade.root).is_some_and(|root| is_count_of_unknown_backend(outages, root)))
                 && mostly_failing.contains(&member.subject)
                 && (member.subject.kind != Kind::Pod
-                    || all_failing.contains(&&member.subject)
+                    || (all_failing.contains(&&member.subject) && !may_be_effect)
                     || usage.loss(&member.subject) >= Loss::Entry)
         });
         let has_failed_call = members.clone().any(|member| member.call.is_some());

@@ -91,6 +91,13 @@ impl Cluster {
         }
     }
 
+    /// Whether the user has typed the command that printed this error again, with another name for the program.
+    pub(crate) fn has_corrected_program(&self, error: Span) -> bool {
+        let Some((program, arguments)) = self.provenance.origin(error).and_then(|own| own.command.split_once(' ')) else { return false };
+        let mut later = self.provenance.origins_after(error).take(MAX_COMMANDS_TO_RETRY).filter_map(|retry| retry.command.split_once(' '));
+        later.any(|(other, repeated)| other != program && repeated == arguments)
+    }
+
     /// The errors of a `kubectl exec` whose program the image lacks, if another program has since run in that pod.
     pub(crate) fn corrected_execs(&self) -> Vec<Span> {
         let errors_of = |origin: &Origin| -> Vec<Span> {

@@ -24,7 +24,7 @@ const MAX_CAPTION_LEN: usize = 32;
 /// Their lists of ports explain other faults, but do not show by themselves that the right port is open.
 const PORT_LISTERS: [&str; 3] = ["ss", "netstat", "lsof"];
 /// These names do not tell the reader which output is meant.
-const VAGUE_PROGRAMS: [&str; 4] = ["kubectl", "for", "while", "echo"];
+const VAGUE_PROGRAMS: [&str; 5] = ["kubectl", "for", "while", "echo", "date"];
 /// This many lines at the end of a log are searched for a success.
 const MAX_LOG_LINES: u32 = 300;
 const SUCCESS_WORDS: &str = "complete completed connected done finished listening ok processed ready running sent served serving started \
@@ -76,7 +76,7 @@ impl Session {
         let start = Span { source, line: first, last: first, ..Span::default() };
         let origin = cluster.provenance.origin(start).filter(|_| block.format == "log")?;
         // A listing prints no log, so one that follows it was copied from elsewhere. A search shows only what the user looked for.
-        let is_log = ["logs", "get", "describe"].contains(&origin.typed.verb.as_str());
+        let is_log = origin.typed.verb == "logs" || (origin.typed.is_read() && first > origin.command_line + 1);
         if !is_log || origin.collected || origin.previous_run || !origin.typed.pipes.is_empty() || self.source(source.0)?.text.is_none() {
             return None;
         }

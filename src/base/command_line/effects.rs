@@ -40,7 +40,9 @@ pub(crate) fn is_unrelated_to_health(line: &str) -> bool {
         }
         // `echo $?` prints a result, and `echo | openssl …` the output of another program.
         let is_plain = command.pipes.is_empty() && !(command.program == "echo" && ["$?", "$(", "`"].iter().any(|mark| text.contains(mark)));
-        is_plain && (is_listed(UNRELATED, &command.program) || command.switch().is_some())
+        // `ssh` takes several commands as one quoted word, and only the first is parsed.
+        let is_single = command.ssh_host.is_none() || !text.contains([';', '&']);
+        is_plain && is_single && (is_listed(UNRELATED, &command.program) || command.switch().is_some())
     })
 }
 
@@ -78,6 +80,8 @@ mod tests {
             ("cd /tmp && pwd", true),
             ("aws eks update-kubeconfig --name prod", true),
             ("date; ./check.sh", false),
+            ("ssh w-1 date", true),
+            ("ssh w-1 'date; journalctl -u kubelet'", false),
             ("echo $?", false),
             ("echo | openssl s_client -connect shop:443", false),
             ("kubectl exec db-0 -- date", false),

@@ -15,6 +15,9 @@ const MAX_SLIPS: usize = 50;
 pub(in crate::diagnose) fn set_aside(input: &mut Input<'_>, candidates: &mut Vec<Candidate>, mut earlier: impl Iterator<Item = Span>) {
     let cluster = input.cluster;
     remove(input, candidates, &cluster.corrected_execs().into_iter().collect(), Resolution::Superseded);
+    let missing_programs = input.messages.iter().map(|message| &message.statement).filter(|it| it.text.contains("command not found"));
+    let mistyped = missing_programs.take(MAX_SLIPS).map(|error| error.span).filter(|line| cluster.has_corrected_program(*line)).collect();
+    remove(input, candidates, &mistyped, Resolution::Superseded);
     let lines: BTreeSet<Span> = cluster.failed_reads().map(|(message, _)| message.span).collect();
     if lines.is_empty() {
         return;

@@ -65,12 +65,17 @@ pub(super) fn needs_work(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> boo
     matches!(failure, Failure::Start(pod) | Failure::Crash(pod) if has_changed_test(pod, later) && !later.has_work(&pod.id))
 }
 
-/// The tests of crashes, requests and logged errors already measure the good period against the earlier ones.
+/// The tests of crashes, requests and logged errors measure the good period against the earlier ones, if the text shows those.
 fn relapse(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
     match failure {
         Failure::Start(Pod { id, .. }) | Failure::Object(id) => {
             let states = later.now.provenance.relapses.get(id).cloned().or_else(|| states_by_events(id, later))?;
             Some(say!(relapse, name = id.name, n = missing_successes(&states)?))
+        }
+        Failure::Crash(pod) => {
+            let has_run_time = pod.age_secs.is_some() || pod.containers.iter().any(|container| container.last_run_secs().is_some());
+            later.restarts().only_restart(pod_line(pod)..=pod_line(pod), &[&pod.id])?;
+            (!has_run_time && pod.state() != PodState::CrashLooping).then(|| say!(only_restarted, name = WorkloadId::of(&pod.id).name()))
         }
         Failure::Command(origin) => Some(say!(lacks_more_runs, n = missing_successes(&later.results_of_request(origin))?)),
         _ => None,

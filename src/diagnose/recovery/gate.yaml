@@ -4,6 +4,7 @@ en:
   silenced_log: 'The logging of {name} was switched off, so its log does not show whether the error has stopped. Switch it on again, and read the log.'
   lacks_completed_run: 'A newer run of {name} has started, but has not completed yet.'
   relapse: '{name} has failed again after an earlier recovery. Check it {n} more ‹time|times›, a few minutes apart.'
+  only_restarted: '{name} was only restarted, and the text does not show how long it ran before each crash. The cause may remain.'
   lacks_more_runs: The request has failed again after a success, so it fails intermittently. Repeat it {n} more ‹time|times›.
 zh:
   other_place: 看不出新的输出是否来自同一集群。请添加执行变更的命令，或在两次输出中都指明上下文。
@@ -11,4 +12,5 @@ zh:
   silenced_log: '{name} 的日志已被关闭，因此看不出错误是否已经停止。请重新开启日志后再查看。'
   lacks_completed_run: '{name} 的新一次运行已经开始，但尚未完成。'
   relapse: '{name} 曾在恢复后再次出现故障。请每隔几分钟检查一次，还需 {n} 次。'
+  only_restarted: '{name} 只是被重启了，而文本没有显示它每次崩溃前运行了多久。原因可能仍然存在。'
   lacks_more_runs: 该请求成功后又再次失败，属于间歇性故障。请再重复 {n} 次。
