@@ -23,12 +23,12 @@ const MAX_QUOTED_LINES: usize = 3;
 const MAX_CAPTION_LEN: usize = 32;
 /// Their lists of ports explain other faults, but do not show by themselves that the right port is open.
 const PORT_LISTERS: [&str; 3] = ["ss", "netstat", "lsof"];
-/// These names do not tell the reader which output is meant.
+/// These names do not identify an output.
 const VAGUE_PROGRAMS: [&str; 5] = ["kubectl", "for", "while", "echo", "date"];
 /// This many lines at the end of a log are searched for a success.
 const MAX_LOG_LINES: u32 = 300;
-const SUCCESS_WORDS: &str = "complete completed connected done finished listening ok processed ready running sent served serving started \
-    succeeded success successful successfully synced";
+const SUCCESS_WORDS: &str = "accepted accepting complete completed connected done finished listening ok processed ready running \
+    sent served serving started succeeded success successful successfully synced";
 
 impl Session {
     pub(super) fn unjudged(&self, sources: &[SourceReport], cluster: &Cluster) -> Vec<Unjudged> {
@@ -122,7 +122,9 @@ fn shows_success(text: &str) -> bool {
         return request.status < 400;
     }
     let is_success = |word: &str| SUCCESS_WORDS.split_ascii_whitespace().any(|known| known.eq_ignore_ascii_case(word));
-    text.split(|letter: char| !letter.is_ascii_alphabetic()).any(is_success) && !may_be_error(text)
+    let is_negation = |word: &str| ["not", "never"].iter().any(|known| known.eq_ignore_ascii_case(word));
+    let words = || text.split(|letter: char| !letter.is_ascii_alphabetic());
+    words().any(is_success) && !words().any(is_negation) && !may_be_error(text)
 }
 
 /// The folder or archive that the user gave.

@@ -6,7 +6,7 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::course::MISSED_REPEATS;
 use crate::diagnose::recovery::failure::Failure;
 use crate::diagnose::recovery::proof::NewerOutputs;
-use crate::diagnose::recovery::same_test::{has_changed_test, has_silenced_log};
+use crate::diagnose::recovery::same_test::{has_changed_test, has_only_set_logging};
 use crate::diagnose::texts::recovery_gate as texts;
 use crate::model::identity::WorkloadId;
 use crate::model::query::pods::pod_line;
@@ -46,7 +46,7 @@ fn has_younger_pod(failed: &ObjectRef, later: &NewerOutputs<'_>) -> bool {
 
 fn other_test(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
     if let Failure::Logged(pod, ..) = failure {
-        return has_silenced_log(pod, later).then(|| say!(silenced_log, name = WorkloadId::of(pod).name()));
+        return has_only_set_logging(later).then(|| say!(only_logging, name = WorkloadId::of(pod).name()));
     }
     let (Failure::Start(pod) | Failure::Crash(pod)) = failure else { return None };
     let name = WorkloadId::of(&pod.id).name();

@@ -31,14 +31,18 @@ pub(super) fn has_changed_test(failed: &Pod, later: &NewerOutputs<'_>) -> bool {
         || templates_differ(later, &workload, &probes)
 }
 
-/// Whether the last change of a workload's logging has set a level at which errors are no longer logged.
-pub(super) fn has_silenced_log(pod: &ObjectRef, later: &NewerOutputs<'_>) -> bool {
-    let workload = whole_of(later.then, pod);
-    let name = workload.name.rsplit('/').next().unwrap_or_default();
-    let changes = later.now.provenance.origins.iter().filter(|origin| is_change(origin) && origin.command.contains(name));
-    let settings = changes.flat_map(|change| change.command.split_whitespace()).map(str::to_ascii_lowercase);
-    let level = settings.filter_map(|word| Some(word.split_once('=').filter(|(key, _)| key.contains("log"))?.1.to_owned())).next_back();
-    level.is_some_and(|level| matches!(level.as_str(), "off" | "none" | "silent" | "fatal" | "critical"))
+/// Whether every change has only set a log level. That repairs nothing, and may hide the error.
+pub(super) fn has_only_set_logging(later: &NewerOutputs<'_>) -> bool {
+    let is_log_level = |setting: &String| {
+        let key = setting.split('=').next().unwrap_or_default().to_ascii_lowercase();
+        key.ends_with("_log") || (key.contains("log") && key.contains("level"))
+    };
+    let sets_only_level = |change: &Origin| {
+        let mut settings = change.typed.operands.iter().filter(|word| word.contains('=')).peekable();
+        change.typed.verb == "set" && settings.peek().is_some() && settings.all(is_log_level)
+    };
+    let mut changes = later.now.provenance.origins.iter().filter(|origin| is_change(origin)).peekable();
+    changes.peek().is_some() && changes.all(sets_only_level)
 }
 
 /// Whether a patch names the command or one of these probes. A new value for an option leaves the program as it is.
