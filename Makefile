@@ -209,6 +209,7 @@ library-lints:
 
 native-lints:
 	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
+	@$(STEP) "the library without features" cargo check --locked --no-default-features --lib
 
 # In a folder of its own, so that it need not wait for Cargo's lock.
 page-lints:

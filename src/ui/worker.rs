@@ -13,6 +13,7 @@ pub mod handler;
 mod pictures;
 pub mod protocol;
 pub mod report_summary;
+#[cfg(feature = "internal")]
 pub mod sharing;
 pub mod state;
 pub mod storable;

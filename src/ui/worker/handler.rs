@@ -76,6 +76,7 @@ impl Handler {
             Request::MaskCounts => Some(Response::MaskCounts(state.mask_counts())),
             Request::Report { as_json, lang } => state.report(as_json, lang).map(Response::Text),
             Request::Summary { incident, lang, hide, link } => state.summary(incident, lang, hide, &link).map(Response::Text),
+            #[cfg(feature = "internal")]
             Request::Sharing(request) => state.answer_sharing(&request),
             #[cfg(feature = "web")]
             Request::Log(request) => state.log_page(&request).map(Response::Log),

@@ -112,6 +112,7 @@ pub enum Request {
         payload: String,
         command: String,
     },
+    #[cfg(feature = "internal")]
     Sharing(super::sharing::SharingRequest),
     #[cfg(feature = "web")]
     Log(crate::ui::logs::reader::PageRequest),

@@ -63,6 +63,7 @@ pub struct WorkerState {
     other_side: Option<OtherSide>,
     /// Whether new inputs go to the second side.
     adds_to_other_side: bool,
+    #[cfg(feature = "internal")]
     pub(super) last_payload: std::cell::Cell<Option<super::sharing::LastPayload>>,
     /// The text that the user has chosen to mask in everything that is shared.
     pub(super) masks: Masks,
@@ -237,6 +238,7 @@ impl WorkerState {
 
     fn forget_shared(&mut self) {
         self.masked.take();
+        #[cfg(feature = "internal")]
         self.last_payload.take();
     }
 
