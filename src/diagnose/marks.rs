@@ -97,6 +97,8 @@ pub(crate) struct Essentials {
     pub leads: Leads,
     /// The commands whose output shows whether a fix has worked.
     pub check: Vec<Step>,
+    /// Whether the check is the command that failed, which Porthole does not print.
+    pub needs_own_command: bool,
     /// Whether its objects were restarted or changed, so that the check is the next step.
     pub awaits_check: bool,
     pub trouble: Option<Trouble>,

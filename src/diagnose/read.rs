@@ -7,6 +7,7 @@ pub(crate) mod recency;
 pub(crate) mod scheduler;
 pub(crate) mod speaker;
 pub(crate) mod standing;
+mod victims;
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -29,6 +30,7 @@ use crate::diagnose::read::standing::{Resolution, Standing, Timeline};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
+use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::Origin;
 use crate::model::rollout::Rollouts;
@@ -80,6 +82,7 @@ pub(crate) struct Input<'a> {
     pub unlisted_waiting: OnceCell<Vec<Pod>>,
     /// The offsets, in any source, at which a message begins that something has replaced.
     places_over: OnceCell<BTreeSet<u32>>,
+    pods_with_victims: OnceCell<BTreeSet<ObjectRef>>,
 }
 
 impl<'a> Input<'a> {
@@ -126,6 +129,7 @@ impl<'a> Input<'a> {
             usual_providers: UsualProviders::new(cluster),
             unlisted_waiting: OnceCell::new(),
             places_over: OnceCell::new(),
+            pods_with_victims: OnceCell::new(),
         }
     }
 

@@ -27,6 +27,8 @@ pub(crate) enum NextStep<'a> {
     Choose(Vec<(&'a str, &'a Step)>),
     /// The commands that show whether a repair has worked.
     Check(&'a [Step]),
+    /// The user's own command shows whether a repair has worked.
+    Repeat,
     /// kubectl can show nothing more about the application.
     Exhausted,
     None,
@@ -39,7 +41,7 @@ impl<'a> NextStep<'a> {
             Self::Run(step) => Some(step),
             Self::Choose(choices) => choices.first().map(|(_, step)| *step),
             Self::Check(steps) => steps.first(),
-            Self::Exhausted | Self::None => None,
+            Self::Repeat | Self::Exhausted | Self::None => None,
         }
     }
 
@@ -105,6 +107,7 @@ impl<'a, 'o> Case<'a, 'o> {
             _ if root.reported().is_some() => self.find_application(),
             // A manifest has no state to check, but the API server can test it.
             (_, Some(step)) if check == NextStep::None && step.as_typed().is_dry_run() => NextStep::Check(std::slice::from_ref(step)),
+            _ if check == NextStep::None && root.essentials().is_some_and(|own| own.needs_own_command) => NextStep::Repeat,
             // Without a cause, there is no repair to check.
             _ if root.essentials().is_some_and(|own| own.names_no_cause) => NextStep::None,
             _ => check,

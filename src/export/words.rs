@@ -70,6 +70,8 @@ pub(crate) const EXHAUSTED: Text = text!(
      public DNS, external load balancers, firewalls, or errors that are not logged.",
     "再执行其他命令也难有帮助。Porthole 已检查能读取到的 Pod、日志、对象和节点。kubectl 看不到公网 DNS、外部负载均衡器、防火墙，以及没有写入日志的错误。"
 );
+pub(crate) const REPEAT_COMMAND: Text =
+    text!("After the fix, run the failed command again, and add its output.", "修复后，请再次运行失败的命令，并添加其输出。");
 /// Heading: the fix.
 pub const FIX: Text = text!("What to do", "处理建议");
 /// Heading: incidents that are only named.

@@ -65,17 +65,21 @@ impl Cluster {
         })
     }
 
+    /// The commands that may correct the one that printed this error: the next few that differ from it, and printed no error.
+    fn retries<'a>(&'a self, own: &'a Origin, error: Span) -> impl Iterator<Item = &'a Origin> {
+        let later = self.provenance.origins_after(error).filter(|retry| retry.command != own.command);
+        later.take(MAX_COMMANDS_TO_RETRY).filter(|retry| self.errors_of(retry).next().is_none())
+    }
+
+    fn errors_of(&self, output: &Origin) -> impl Iterator<Item = Span> {
+        let lines = self.messages.iter().map(|message| message.span).filter(|line| line.source == output.start.source);
+        lines.filter(|line| self.provenance.origin(*line).is_some_and(|own| own.command_line == output.command_line))
+    }
+
     /// Whether a read named the wrong object, namespace or kind, and the text has the output that the user wanted.
     pub(crate) fn is_corrected_slip(&self, error: &KubectlMessage, failure: FailedRead<'_>) -> bool {
         let Some(own) = self.provenance.origin(error.span) else { return false };
-        let is_answered = |retry: &Origin| {
-            let is_own = |message: &KubectlMessage| {
-                self.provenance.origin(message.span).is_some_and(|origin| origin.command_line == retry.command_line)
-            };
-            !self.messages.iter().any(|message| message.span.source == retry.start.source && is_own(message))
-        };
-        let later = self.provenance.origins_after(error.span).filter(|retry| retry.command != own.command).take(MAX_COMMANDS_TO_RETRY);
-        let mut retries = later.filter(|retry| retry.typed.verb == own.typed.verb && is_answered(retry));
+        let mut retries = self.retries(own, error.span).filter(|retry| retry.typed.verb == own.typed.verb);
         let names = |retry: &Origin, name: &str| {
             retry
                 .typed
@@ -93,23 +97,18 @@ impl Cluster {
 
     /// Whether the user has typed the command that printed this error again, with another name for the program.
     pub(crate) fn has_corrected_program(&self, error: Span) -> bool {
-        let Some((program, arguments)) = self.provenance.origin(error).and_then(|own| own.command.split_once(' ')) else { return false };
-        let mut later = self.provenance.origins_after(error).take(MAX_COMMANDS_TO_RETRY).filter_map(|retry| retry.command.split_once(' '));
-        later.any(|(other, repeated)| other != program && repeated == arguments)
+        let Some(own) = self.provenance.origin(error) else { return false };
+        let Some((_, arguments)) = own.command.split_once(' ') else { return false };
+        self.retries(own, error).any(|retry| retry.command.split_once(' ').is_some_and(|(_, repeated)| repeated == arguments))
     }
 
     /// The errors of a `kubectl exec` whose program the image lacks, if another program has since run in that pod.
     pub(crate) fn corrected_execs(&self) -> Vec<Span> {
-        let errors_of = |origin: &Origin| -> Vec<Span> {
-            let lines = self.messages.iter().map(|message| message.span);
-            lines.filter(|line| self.provenance.origin(*line).is_some_and(|own| own.start == origin.start)).collect()
-        };
         let mut corrected = Vec::new();
         for error in self.messages.iter().filter(|error| error.text.contains("executable file not found")).take(MAX_COMMANDS_TO_RETRY) {
             let Some(own) = self.provenance.origin(error.span).filter(|own| own.typed.verb == "exec") else { continue };
-            let mut later = self.provenance.origins_after(error.span).take(MAX_COMMANDS_TO_RETRY);
-            if later.any(|retry| retry.typed.verb == "exec" && retry.typed.operands == own.typed.operands && errors_of(retry).is_empty()) {
-                corrected.extend(errors_of(own));
+            if self.retries(own, error.span).any(|retry| retry.typed.verb == "exec" && retry.typed.operands == own.typed.operands) {
+                corrected.extend(self.errors_of(own));
             }
         }
         corrected

@@ -36,12 +36,15 @@ pub(super) struct Check {
     pub open: Vec<Step>,
     /// Those whose newer output has shown what it had to.
     pub answered: Vec<String>,
+    /// Whether it needs a command of the user that Porthole must not print.
+    pub needs_own_command: bool,
 }
 
 impl Check {
     pub(super) fn store_in(self, root: &mut Finding) {
         if let Some(essentials) = root.essentials_mut() {
             essentials.check = self.open;
+            essentials.needs_own_command = self.needs_own_command;
         }
         root.evidence.marks.get_or_insert_default().answered_checks = self.answered;
     }
@@ -85,6 +88,7 @@ pub(super) fn check<'f, 'a: 'f>(
             outputs.push(Output::Log(&pod.id));
         }
         for output in outputs {
+            check.needs_own_command |= !is_over && matches!(output, Output::Rerun(origin) if rerun(origin).is_none());
             // Beside a log, the list only has to show which pods there are.
             let is_listed =
                 matches!(output, Output::Pods(pod) if failure.writer().is_some() && later.is_some_and(|later| later.has_list_of(pod)));

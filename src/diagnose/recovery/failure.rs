@@ -200,6 +200,11 @@ pub(super) fn back_off_secs(restart: u64) -> i64 {
     restart.checked_sub(2).map_or(0, |doublings| (FIRST_BACK_OFF_SECS << doublings.min(5)).min(BACK_OFF_CAP_SECS))
 }
 
+/// Whether the text gives a limit for the length of a crashed pod's runs.
+pub(super) fn shows_run_time(pod: &Pod) -> bool {
+    pod.age_secs.is_some() || pod.state() == PodState::CrashLooping || pod.containers.iter().any(|it| it.last_run_secs().is_some())
+}
+
 /// How long a crashed pod, or its replacement, must run to have clearly outlived its earlier runs.
 pub(super) fn needed_run_secs(pod: &Pod) -> i64 {
     if let Some(secs) = pod.containers.iter().filter_map(Container::last_run_secs).max() {

@@ -4,7 +4,7 @@ use crate::base::span::Span;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::course::MISSED_REPEATS;
-use crate::diagnose::recovery::failure::Failure;
+use crate::diagnose::recovery::failure::{Failure, shows_run_time};
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::recovery::same_test::{has_changed_test, has_only_set_logging};
 use crate::diagnose::texts::recovery_gate as texts;
@@ -37,10 +37,11 @@ fn other_place(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wordin
 /// Each age counts from its own output. Another revision shows a change, and the check may have asked for a wait after that.
 fn has_younger_pod(failed: &ObjectRef, later: &NewerOutputs<'_>) -> bool {
     let age = |pod: &Pod| pod.age_secs.as_ref().map(|age| age.value);
-    let old = later.then.pods.get(failed).cloned().unwrap_or_else(|| Pod::new(failed.clone()));
+    let old = later.then.pods.get(failed);
+    let old_age = old.and_then(age);
     later.pods(failed).into_iter().any(|new| {
-        let wait = if replica_set(new) == replica_set(&old) && age(&old).is_some() { 0 } else { RECENT_SECS };
-        age(new).is_some_and(|secs| secs <= age(&old).unwrap_or_default() + wait)
+        let wait = if old_age.is_some() && replica_set(new) == old.and_then(replica_set) { 0 } else { RECENT_SECS };
+        age(new).is_some_and(|secs| secs <= old_age.unwrap_or_default() + wait)
     })
 }
 
@@ -73,9 +74,8 @@ fn relapse(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
             Some(say!(relapse, name = id.name, n = missing_successes(&states)?))
         }
         Failure::Crash(pod) => {
-            let has_run_time = pod.age_secs.is_some() || pod.containers.iter().any(|container| container.last_run_secs().is_some());
             later.restarts().only_restart(pod_line(pod)..=pod_line(pod), &[&pod.id])?;
-            (!has_run_time && pod.state() != PodState::CrashLooping).then(|| say!(only_restarted, name = WorkloadId::of(&pod.id).name()))
+            (!shows_run_time(pod)).then(|| say!(only_restarted, name = WorkloadId::of(&pod.id).name()))
         }
         Failure::Command(origin) => Some(say!(lacks_more_runs, n = missing_successes(&later.results_of_request(origin))?)),
         _ => None,

@@ -217,7 +217,7 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
         State::Resolved if past.missing.is_empty() => (say!(over, what), say!(fix_none)),
         State::Resolved => (say!(requests_unchecked, what), say!(fix_check)),
     };
-    let Check { open, answered } = reviewed.check.clone();
+    let Check { open, answered, .. } = reviewed.check.clone();
     let (next, answered_checks) = match state {
         State::Unconfirmed if open.is_empty() => (root.check().to_vec(), Vec::new()),
         _ if past.missing.is_empty() && reviewed.requests.iter().all(|(_, outcome)| !matches!(outcome, TestResult::Fails)) => {

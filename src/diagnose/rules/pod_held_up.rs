@@ -128,7 +128,12 @@ fn held_up(input: &Input<'_>, pod: &Pod) -> bool {
     // Other rules cover what its events say; a pod that was replaced is only a record.
     let warned = input.events_of(pod).any(|it| it.kind == "Warning");
     let replaced = || input.is_replaced(pod) || youngest_sibling(input, pod).is_some();
-    (!is_covered || is_stopped_agent(pod)) && (!core || last) && !warned && (last || old) && !on_lost_node(input, pod) && !replaced()
+    (!is_covered || is_stopped_agent(pod))
+        && (!core || last)
+        && !warned
+        && (last || old || input.has_victim(pod))
+        && !on_lost_node(input, pod)
+        && !replaced()
 }
 
 /// The event with which a pull began too long ago, and its age, if no event has followed it.

@@ -35,7 +35,7 @@ fn is_reportable(input: &Input<'_>, pod: &&Pod) -> bool {
     // A pod that is known only from events has no STATUS.
     let runs = matches!(pod_status(pod), "Running" | "NotReady" | "");
     failed_probe(input, pod, "Readiness").is_some()
-        && !starting
+        && (!starting || input.has_victim(pod))
         && runs
         && fails(input, pod).is_some()
         && misconfigured(input, pod).is_none()

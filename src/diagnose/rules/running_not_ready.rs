@@ -48,7 +48,7 @@ fn affected(input: &Input<'_>, pod: &Pod) -> bool {
     let since_restart = pod.restarts.as_ref().and_then(|it| it.value.last_ago_secs);
     let has_ready_pod = || WorkloadId::of_replica(pod).replicas(input).any(|replica| input.is_serving(replica) == Some(true));
     let is_outage = old && since_restart >= Some(OUTAGE_SECS) && pod.is_ready() == Some(false) && !has_ready_pod();
-    let lasts = settled || is_outage || is_row_without_age(pod) || restarts_again(pod).is_some();
+    let lasts = settled || is_outage || is_row_without_age(pod) || restarts_again(pod).is_some() || input.has_victim(pod);
     !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && lasts && !is_explained
 }
 
@@ -71,10 +71,10 @@ fn finding(group: &Group<'_>) -> Candidate {
     if let Some(count) = group.pods().filter_map(restarts_again).max() {
         return restarting(group, count);
     }
-    let (why, seen) = if group.first.age_secs.is_some() {
-        (say!(why_pod_had), say!(still_not_ready))
-    } else {
-        (say!(why_text_not), say!(running_but_not))
+    let (why, seen) = match &group.first.age_secs {
+        Some(age) if age.value < STARTING_SECS => (say!(why_already_needed), say!(running_but_not)),
+        Some(_) => (say!(why_pod_had), say!(still_not_ready)),
+        None => (say!(why_text_not), say!(running_but_not)),
     };
     Candidate::warning(group.one_or_several(say!(title_running_but, name), |n, workload| say!(title_pods_running, n, workload)))
         .likely()

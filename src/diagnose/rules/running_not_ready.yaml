@@ -9,6 +9,7 @@ en:
   why_pod_had: The pod has had enough time to start, so either its readiness probe is failing or one of its containers has exited. It receives no Service traffic until it is ready.
   still_not_ready: still not ready long after starting
   why_text_not: The text does not show the pod's age. Unless the pod has just started, either its readiness probe is failing or one of its containers has exited. It receives no Service traffic until it is ready.
+  why_already_needed: The pod may still be starting, but calls to it already fail. It receives no Service traffic until it is ready.
   running_but_not: running, but not ready
   title_running_but: '{name} is running but not ready'
   title_pods_running: '{n} pods of {workload} are running but not ready'
@@ -27,6 +28,7 @@ zh:
   why_pod_had: 它早已启动，本应就绪：可能是就绪探针失败，或者多个容器中有一个已退出。就绪之前，它不会从 Service 收到流量。
   still_not_ready: 未就绪，而上次启动已过去很久
   why_text_not: 文本没有显示该 Pod 已运行多久。除非 Pod 刚刚启动，否则是就绪探针失败，或者有容器已退出。就绪之前，它不会从 Service 收到流量。
+  why_already_needed: 该 Pod 可能仍在启动，但对它的调用已经失败。就绪之前，它不会从 Service 收到流量。
   running_but_not: 在运行，但未就绪
   title_running_but: '{name} 在运行但未就绪'
   title_pods_running: '{workload} 的 {n} 个 Pod 在运行但未就绪'

@@ -27,7 +27,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let mut by_namespace: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
     for group in &input.waiting.unexplained {
-        for pod in group.pods().filter(|pod| old(input, pod)) {
+        for pod in group.pods().filter(|pod| old(input, pod) || input.has_victim(pod)) {
             by_namespace.entry(pod.id.namespace.as_deref()).or_default().push(pod);
         }
     }

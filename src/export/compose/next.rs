@@ -39,6 +39,10 @@ impl Composer<'_> {
                 self.commands(next.first().into_iter());
             }
             NextStep::Check(steps) => self.check(steps),
+            NextStep::Repeat => {
+                self.label(words::CHECK_REPAIR);
+                self.paragraph(&words::REPEAT_COMMAND.phrase());
+            }
             NextStep::Exhausted => {
                 self.paragraph(&words::EXHAUSTED.phrase());
                 self.paragraph(&phrase!(

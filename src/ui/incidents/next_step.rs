@@ -8,7 +8,7 @@ use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
 use crate::diagnose::finding::Step;
 use crate::export::next_step::NextStep;
-use crate::export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT};
+use crate::export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT, REPEAT_COMMAND};
 use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
@@ -37,6 +37,7 @@ pub(super) fn next_step(app: &App, next: &NextStep<'_>, answered: &[String], is_
             Some(CHECK_REPAIR),
             html! { <>{ for answered.iter().map(|command| ticked(app, command)) }{ for all.iter().map(|step| ask(app, step)) }</> },
         ),
+        NextStep::Repeat => (Some(CHECK_REPAIR), html! { <p>{ app.t(REPEAT_COMMAND) }</p> }),
         NextStep::Exhausted => (None, exhausted(app)),
         NextStep::None => return Html::default(),
     };
