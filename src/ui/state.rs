@@ -72,6 +72,8 @@ pub struct AppState {
     pub received: received::Received,
     /// What to mask in links, files and exports, besides secrets.
     pub hide: HideOptions,
+    /// The sender's note for a share.
+    pub note: String,
     /// The secrets found in each source.
     pub secrets: Rc<[Vec<Tally>]>,
     /// Number of secrets that the user has acknowledged.
@@ -235,6 +237,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Turn => next.change_options(|options| options.turned = !options.turned),
         Msg::DismissRefusals => next.refused.clear(),
         Msg::Hide(hide) => next.hide = hide,
+        Msg::Note(note) => next.note = note,
         Msg::Secrets(run, secrets) if next.analysis.as_ref().is_some_and(|it| it.run == run) => next.secrets = secrets.into(),
         Msg::Secrets(..) => {}
         Msg::SecretsKnown(count) => next.secrets_known = count,

@@ -48,6 +48,8 @@ pub enum Msg {
     LinkOffered(Option<Route>),
     /// Sets what to mask in links, files and exports.
     Hide(HideOptions),
+    /// Sets the sender's note for a share.
+    Note(String),
     /// Removes the inputs with these ids.
     Remove(Vec<u32>),
     /// Removes all inputs.
