@@ -11,6 +11,7 @@ mod modes;
 pub mod msg;
 pub mod on_demand;
 mod received;
+mod result;
 pub mod view;
 mod walk;
 
@@ -137,6 +138,8 @@ pub struct AppState {
     pub unfolded: Vec<(Column, usize)>,
     /// The text whose button currently shows "Copied".
     pub copied: Option<Rc<str>>,
+    /// Whether the page shows that the last copy failed.
+    pub has_copy_failed: bool,
     /// The text that was copied last. If it is a command, the next paste is probably its output.
     pub asked: Option<Rc<str>>,
     /// The id of each paste that followed a copied command, with that command.
@@ -301,8 +304,9 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Fold(column, index) => next.fold(column, index),
         Msg::Copied(command) => {
             next.asked = Some(command.clone());
-            next.copied = Some(command);
+            (next.copied, next.has_copy_failed) = (Some(command), false);
         }
+        Msg::CopyFailed(has_failed) => (next.copied, next.has_copy_failed) = (None, has_failed),
         Msg::CopyTold(command) => {
             if next.copied == Some(command) {
                 next.copied = None;
@@ -350,37 +354,6 @@ impl AppState {
             Some(at) => drop(self.unfolded.swap_remove(at)),
             None => self.unfolded.push((column, index)),
         }
-    }
-
-    fn receive(&mut self, analysis: Rc<Analysis>, answers: Answers) {
-        if analysis.run != self.run_no || self.run != Run::Busy {
-            return;
-        }
-        self.run = Run::Idle;
-        self.lines = Lines::default();
-        self.log = None;
-        self.secrets = Rc::default();
-        let sources = |analysis: &Analysis| analysis.brief.sources.iter().map(|it| (it.name.clone(), it.lines)).collect::<Vec<_>>();
-        if self.analysis.as_ref().is_none_or(|before| sources(before) != sources(&analysis)) {
-            self.drawer = None;
-        }
-        self.wish.cluster = analysis.brief.shown;
-        self.unfolded.clear();
-        self.drill_question = Question::default();
-        self.dismissing =
-            self.dismissing.take().and_then(|(at, reason)| Some((analysis.find_same(self.analysis.as_ref()?.finding(at)?)?, reason)));
-        if let Some(part) = &self.selected
-            && !analysis.knows(part)
-        {
-            self.selected = None;
-        }
-        self.incident = self.same_incident(&analysis);
-        self.follow_sender(&analysis);
-        let run = analysis.run;
-        self.analysis = Some(analysis);
-        // The fetched details refer to the previous result.
-        self.told = Answers::default();
-        self.receive_answer(run, answers);
     }
 
     /// Selects a part. Selecting one outside the highlighted incident ends the highlighting.

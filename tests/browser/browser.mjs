@@ -24,6 +24,13 @@ export function useWholeBrowser() {
   program = 'chromium';
 }
 
+const launchArguments = ['--no-sandbox', '--disable-background-networking'];
+
+/** For a test file that needs a host other than localhost: the browser resolves this name to 127.0.0.1. @param {string} host */
+export function mapToLoopback(host) {
+  launchArguments.push(`--host-resolver-rules=MAP ${host} 127.0.0.1`, '--no-proxy-server');
+}
+
 // The page's URL for a scheme: 'http' or 'file'.
 export async function address(scheme) {
   if (scheme === 'file') return pathToFileURL(pageFile).href;
@@ -77,7 +84,7 @@ export async function openPage(t, options = {}) {
 export async function watchedPage(t, { lang, colorScheme, viewport, javaScript = true } = {}) {
   browser ??= chromium.launch({
     executablePath: requireProgram(program),
-    args: ['--no-sandbox', '--disable-background-networking'],
+    args: launchArguments,
   });
   const context = await (await browser).newContext({
     locale: lang,

@@ -6,6 +6,9 @@ use std::{fs, io};
 use crate::embed::Embedded;
 use crate::{gallery, style};
 
+/// The scripts of `packaging/boot/` that follow the WebAssembly, in the order in which they run.
+const BOOT_SCRIPTS: [&str; 5] = ["unpack", "boot", "export", "clipboard", "keep"];
+
 /// The script that wasm-bindgen writes, in Trunk's staging folder.
 pub(crate) const GLUE: &str = "page.js";
 /// The WebAssembly module, in the same folder.
@@ -46,7 +49,7 @@ impl Parts {
     /// Reads the parts from the project and from Trunk's staging folder.
     pub fn read(project: &Path, staging: &Path, compress: bool) -> io::Result<Self> {
         let (template, reloader) = split_reloader(&text(&staging.join("index.html"))?);
-        let boot = ["unpack", "boot", "export", "keep"].iter().map(|name| text(&project.join(format!("packaging/boot/{name}.js"))));
+        let boot = BOOT_SCRIPTS.iter().map(|name| text(&project.join(format!("packaging/boot/{name}.js"))));
         Ok(Self {
             template,
             reloader,

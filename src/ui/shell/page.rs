@@ -30,6 +30,7 @@ use crate::ui::start::strings as start;
 use crate::ui::start::unusable::unusable;
 use crate::ui::start::view::start;
 use crate::ui::state::{Overlay, Run};
+use crate::ui::widgets::clipboard::copy_failure;
 use crate::ui::widgets::focus::focus;
 
 pub fn page(app: &App) -> Html {
@@ -75,6 +76,7 @@ pub fn page(app: &App) -> Html {
             } }
             { class_screen(app) }
             { undo(app) }
+            { copy_failure(app) }
             if app.state.dropping {
                 <div class="drop-state" aria-hidden="true">
                     <div>{ icon(Glyph::Drop) }<p>{ app.t(start::DROP_NOW) }</p><p class="soft">{ app.t(start::DROP_STAYS) }</p></div>

@@ -142,6 +142,8 @@ pub enum Msg {
     Copied(Rc<str>),
     /// The "Copied" confirmation for this text has expired.
     CopyTold(Rc<str>),
+    /// Shows or closes the message that a copy failed.
+    CopyFailed(bool),
     /// The outcome of an export.
     Exported(Phrase),
     /// Opens or closes a dialog.
