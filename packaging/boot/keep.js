@@ -3,12 +3,14 @@
   'use strict';
   const porthole = globalThis.porthole;
   if (!porthole) return;
-  const DAY = 864e5,
-    PREFIX = 'porthole ',
+  const PREFIX = 'porthole ',
     ROOM = 4e6;
   // The gzipped text of each input, by id.
   const texts = new Map();
-  let wiped = false;
+  // Whether this tab has inputs, and whether it had some when all stored data was deleted. It then stores nothing until it is reloaded.
+  let hasInputs = false,
+    wiped = false;
+  const ignore = function () {};
 
   // sessionStorage lasts as long as the tab. Access may be denied, and it may be full.
   function read(key) {
@@ -58,108 +60,91 @@
   });
   mark();
 
-  // IndexedDB holds saved sessions, and texts that are too large for sessionStorage.
-  function base(act) {
-    return new Promise(function (done, fail) {
-      const opening = indexedDB.open('porthole', 1);
-      opening.onupgradeneeded = function () {
-        opening.result.createObjectStore('kept');
-      };
-      opening.onerror = function () {
-        fail(opening.error);
-      };
-      opening.onsuccess = function () {
-        const db = opening.result,
-          work = db.transaction('kept', 'readwrite'),
-          asked = act(work.objectStore('kept'));
-        const end = function (then) {
-          return function () {
-            db.close();
-            then(asked.result);
-          };
-        };
-        work.oncomplete = end(done);
-        work.onabort = end(fail);
-      };
-    });
+  // The database key of an input's text; empty if the text is not in the database.
+  function keyOf(id) {
+    const entry = read(id) || '';
+    return entry[0] === '@' ? entry.slice(1) : '';
   }
-  const within = function (kind) {
-    return IDBKeyRange.bound(kind + ' ', kind + '!');
-  };
-  const fresh = function (kind) {
-    return kind + ' ' + Date.now().toString(36) + Math.random().toString(36).slice(2);
-  };
-  const put = function (key, value) {
-    return base(function (all) {
-      return all.put(value, key);
-    });
-  };
-
-  // Browsers do not report when a tab is closed permanently, so records that no tab has refreshed for a day are deleted.
-  function sweep() {
-    return base(function (all) {
-      const walk = all.openCursor(within('tab'));
-      walk.onsuccess = function () {
-        const at = walk.result;
-        if (!at) return;
-        if (at.value.at < Date.now() - DAY) at.delete();
-        at.continue();
-      };
-      return walk;
-    });
-  }
-  // Check that the database exists first, because opening it would create it.
-  const ignore = function () {};
-  Promise.resolve()
-    .then(function () {
-      return indexedDB.databases();
-    })
-    .then(function (all) {
-      return (
-        all.some(function (it) {
-          return it.name === 'porthole';
-        }) && sweep()
-      );
-    })
-    .catch(ignore);
-  setInterval(function () {
-    for (const id of held()) {
-      const text = texts.get(id),
-        key = read(id);
-      if (text && key[0] === '@') put(key.slice(1), { at: Date.now(), text: text }).catch(ignore);
-    }
-  }, DAY / 4);
+  const largeTexts = openLargeTexts(held().map(keyOf).filter(Boolean));
 
   // Stores a text so that it survives a reload: in sessionStorage, one character per byte, or in the database with its key in sessionStorage.
   function hold(id) {
     const text = texts.get(id);
-    if (wiped) return Promise.resolve();
     return text.arrayBuffer().then(function (buffer) {
+      if (wiped || !texts.has(id)) return;
       const bytes = new Uint8Array(buffer);
       if (bytes.length + taken < ROOM) {
         let chars = '=';
         for (let i = 0; i < bytes.length; i += 8192) chars += String.fromCharCode.apply(null, bytes.subarray(i, i + 8192));
         if (write(id, chars)) return;
       }
-      const key = fresh('tab');
+      const key = database.newKey('tab');
       // Write the key first, so that nothing is left in the database if sessionStorage is denied.
       if (!write(id, '@' + key)) throw new Error('no storage');
-      return put(key, { at: Date.now(), text: text }).catch(function (error) {
-        write(id, '');
+      return largeTexts.store(key, text).catch(function (error) {
+        unstore(id);
         throw error;
       });
     });
   }
 
-  function drop(id) {
-    const key = read(id) || '';
-    texts.delete(id);
+  function unstore(id) {
+    const key = keyOf(id);
     write(id, '');
-    if (key[0] === '@')
-      base(function (all) {
-        return all.delete(key.slice(1));
-      }).catch(ignore);
+    if (key) largeTexts.remove(key);
   }
+
+  // Reads a stored text into `texts`. The entry of a text that is lost is removed.
+  function load(id) {
+    const key = keyOf(id);
+    if (!key) {
+      const chars = read(id),
+        bytes = new Uint8Array(chars.length - 1);
+      for (let i = 0; i < bytes.length; i++) bytes[i] = chars.charCodeAt(i + 1);
+      texts.set(id, new Blob([bytes]));
+      return;
+    }
+    return largeTexts.read(key).then(function (text) {
+      if (!text) return unstore(id);
+      texts.set(id, text);
+      if (!twin || keyOf(id) !== key) return;
+      largeTexts.release(key);
+      return hold(id).catch(ignore);
+    });
+  }
+
+  function clearTab() {
+    wiped = hasInputs;
+    largeTexts.forgetOtherTabs();
+    for (const id of held()) unstore(id);
+    write('memo', '');
+    write('page', '');
+  }
+
+  // localStorage has the time at which all stored data was last deleted. A tab that was not running then clears its storage when it runs again.
+  function followWipe() {
+    let time = '';
+    try {
+      time = localStorage.getItem(PREFIX + 'wiped') || '';
+    } catch (_) {}
+    if (time && time !== read('wiped') && time !== followedWipe) {
+      clearTab();
+      dispatchEvent(new Event('porthole-wiped'));
+    }
+    followedWipe = time;
+    write('wiped', time);
+  }
+  let followedWipe = '';
+  followWipe();
+  addEventListener('storage', followWipe);
+  addEventListener('pageshow', followWipe);
+  document.addEventListener('visibilitychange', followWipe);
+
+  const loaded = Promise.all(held().map(load));
+  // Resolves once every text from before the reload has been read, or is known to be lost.
+  porthole.loaded = function () {
+    return loaded;
+  };
 
   // Saved pages on one site share the session of a tab. A payload begins with its length and checksum, which tell the pages apart.
   const page = porthole.embedded().slice(0, 16),
@@ -176,7 +161,12 @@
   // Stores the session's state, and deletes the texts of all inputs that are not in `ids`.
   porthole.note = function (memo, ids) {
     const present = new Set(ids && ids.split(' ').map(Number));
-    for (const id of held().concat(Array.from(texts.keys()))) if (!present.has(id)) drop(id);
+    hasInputs = present.size > 0;
+    for (const id of held().concat(Array.from(texts.keys()))) {
+      if (present.has(id)) continue;
+      texts.delete(id);
+      unstore(id);
+    }
     return wiped || write('memo', memo);
   };
 
@@ -193,26 +183,9 @@
 
   // The gzipped text of an input. It is decompressed like any other gzip input.
   porthole.recall = function (id) {
-    const there = read(id) || '';
-    let found = texts.get(id),
-      ready = Promise.resolve();
-    if (!found && there[0] === '=') {
-      const bytes = new Uint8Array(there.length - 1);
-      for (let i = 0; i < bytes.length; i++) bytes[i] = there.charCodeAt(i + 1);
-      found = new Blob([bytes]);
-    } else if (!found) {
-      ready = base(function (all) {
-        return all.get(there.slice(1));
-      }).then(function (it) {
-        found = it.text;
-        texts.set(id, found);
-        return twin && hold(id).catch(ignore);
-      });
-    }
-    return ready
+    return (texts.has(id) ? Promise.resolve() : loaded)
       .then(function () {
-        texts.set(id, found);
-        return found.arrayBuffer();
+        return texts.get(id).arrayBuffer();
       })
       .then(function (buffer) {
         return new Uint8Array(buffer);
@@ -221,43 +194,56 @@
 
   // Saved sessions: [key, name, date, bytes], newest first.
   porthole.saved = function (lang) {
-    const found = [];
-    return base(function (all) {
-      const walk = all.openCursor(within('saved'), 'prev');
+    return database.run(function (store) {
+      const walk = store.openCursor(database.range('saved'), 'prev'),
+        found = [];
       walk.onsuccess = function () {
         const at = walk.result;
         if (!at) return;
-        const it = at.value,
-          size = it.texts.reduce(function (sum, pair) {
-            return sum + pair[1].size;
-          }, it.memo.length);
+        const it = at.value;
+        let size = it.memo.length;
+        for (const pair of it.texts) size += pair[1].size;
         found.push([at.key, it.name, new Date(it.made).toLocaleString(lang, { dateStyle: 'medium', timeStyle: 'short' }), size]);
         at.continue();
       };
-      return walk;
-    }).then(function () {
-      return found;
+      return { result: found };
     });
   };
 
-  porthole.save = function (name, memo, ids) {
-    const numbers = ids.split(' ').map(Number);
-    return Promise.all(numbers.map(porthole.recall)).then(function () {
-      const pairs = numbers.map(function (id) {
-        return [id, texts.get(id)];
+  // Saves a session in place of the one with the key `replaced`, if that is not empty, and resolves to its key.
+  let lastSave = { name: '', memo: '', key: '' };
+  porthole.save = function (name, memo, ids, replaced) {
+    // The second click of a double click can come before the page knows the key of the first.
+    if (name !== lastSave.name || memo !== lastSave.memo) lastSave = { name: name, memo: memo, key: database.newKey('saved') };
+    const key = lastSave.key;
+    return loaded.then(function () {
+      const pairs = [];
+      for (const id of ids.split(' ').map(Number)) {
+        if (!texts.has(id)) throw new Error('no text');
+        pairs.push([id, texts.get(id)]);
+      }
+      return database.run(function (store) {
+        if (replaced) store.delete(replaced);
+        return store.put({ name: name, made: Date.now(), memo: memo, texts: pairs }, key);
       });
-      return put(fresh('saved'), { name: name, made: Date.now(), memo: memo, texts: pairs });
     });
   };
 
-  // Returns the state of a saved session. `place` then restores its texts, with `first` added to their ids.
+  // Resolves to [memo, name] of a saved session, or to undefined if it has been deleted. `place` then restores its texts, with `first` added to their ids.
   let opened = [];
   porthole.open = function (key) {
-    return base(function (all) {
-      return all.get(key);
-    }).then(function (it) {
-      opened = it.texts;
-      return it.memo;
+    return database.get(key).then(function (record) {
+      if (!record) return;
+      // The texts are copied, because the tab still needs them after the record has been deleted.
+      const copies = record.texts.map(function (pair) {
+        return pair[1].arrayBuffer().then(function (buffer) {
+          return [pair[0], new Blob([buffer])];
+        });
+      });
+      return Promise.all(copies).then(function (pairs) {
+        opened = pairs;
+        return [record.memo, record.name];
+      });
     });
   };
   porthole.place = function (first) {
@@ -268,13 +254,8 @@
     opened = [];
   };
 
-  porthole.unsave = function (key) {
-    return base(function (all) {
-      return all.delete(key);
-    });
-  };
+  porthole.unsave = database.remove;
 
-  // Deletes everything that the page has stored. Afterwards, this page only stores sessions that the user saves explicitly.
   // The address of the team's hosted page. Where localStorage is denied, it lasts until a reload.
   let pageUrl = '';
   porthole.pageUrl = function () {
@@ -293,14 +274,17 @@
     }
   };
 
+  // Deletes everything that the page has stored, in all tabs.
   porthole.wipe = function () {
     porthole.setPageUrl('');
-    wiped = true;
-    write('memo', '');
-    write('page', '');
-    for (const id of held()) write(id, '');
-    return base(function (all) {
-      return all.clear();
+    clearTab();
+    followedWipe = String(Date.now());
+    write('wiped', followedWipe);
+    try {
+      localStorage.setItem(PREFIX + 'wiped', followedWipe);
+    } catch (_) {}
+    return database.run(function (store) {
+      return store.clear();
     });
   };
 })();

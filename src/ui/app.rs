@@ -67,7 +67,7 @@ fn use_awaits_input(app: &App) -> bool {
 /// The initial state: the session that this tab had before a reload, or an empty one. The URL overrides the stored view.
 fn first_state(services: &Services) -> AppState {
     let route = current_route();
-    let state = restored_session(&services.vault);
+    let state = restored_session(services);
     let fresh = state.inputs.is_empty();
     let lang = route.lang.unwrap_or_else(|| if fresh { preferred_lang() } else { state.lang });
     let route_applies = fresh || route.view.is_some() || route.selection.is_some() || route.reference.is_some();

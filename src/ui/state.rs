@@ -35,7 +35,7 @@ use crate::ui::lesson::homework::Homework;
 use crate::ui::lesson::plan::Plan;
 use crate::ui::lines::Lines;
 use crate::ui::route::{Look, Route};
-use crate::ui::saved::state::Keeping;
+use crate::ui::saved::state::{Keeping, SavedAs};
 use crate::ui::state::analysis::Analysis;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::on_demand::Answers;
@@ -62,6 +62,8 @@ pub struct AppState {
     pub before: Option<Rc<Self>>,
     /// Saved sessions and storage warnings.
     pub keeping: Keeping,
+    /// The saved session that this one was opened from or last saved as.
+    pub saved_as: Option<SavedAs>,
     /// Inputs that were rejected as too large.
     pub refused: Vec<Input>,
     /// A link that was pasted beside kubectl output.

@@ -1,8 +1,9 @@
-// A reload restores each tab's own session. Anything longer-lived is saved only on request, masked, and can be wiped with one click.
+// A reload restores each tab's own session. Anything longer-lived is saved only on request, masked, and can be deleted.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addressBecomes, eventually, openPage, paste, settled } from './browser.mjs';
 import { choose, details, findings, language, linesCome, openLesson, outputs, part, parts, press, showView, texts, unfold } from './lesson.mjs';
+import { confirmDelete, dialog, held, reload, stored } from './storage.mjs';
 
 const secret = 'aHVudGVyMi1odW50ZXIy';
 const password = 'correct-horse-battery';
@@ -31,51 +32,8 @@ status:
   phase: Running
 `;
 
-// Everything that the page has stored in the browser, decompressed and joined.
-function stored(page) {
-  return page.evaluate(async () => {
-    const unpack = (blob) => new Response(blob.stream().pipeThrough(new DecompressionStream('gzip'))).text();
-    const found = [];
-    for (const storage of [sessionStorage, localStorage]) {
-      for (const [key, value] of Object.entries(storage)) {
-        found.push(key, value);
-        if (value[0] === '=') found.push(await unpack(new Blob([Uint8Array.from(value.slice(1), (it) => it.charCodeAt(0))])));
-      }
-    }
-    for (const { name } of await indexedDB.databases()) {
-      const db = await new Promise((resolve) => {
-        indexedDB.open(name).onsuccess = function () {
-          resolve(this.result);
-        };
-      });
-      for (const store of db.objectStoreNames) {
-        const all = await new Promise((resolve) => {
-          db.transaction(store).objectStore(store).getAll().onsuccess = function () {
-            resolve(this.result);
-          };
-        });
-        for (const it of all) {
-          found.push(JSON.stringify(it));
-          for (const text of [it.text, ...(it.texts ?? []).map((pair) => pair[1])]) if (text) found.push(await unpack(text));
-        }
-      }
-      db.close();
-    }
-    return found.join('\n');
-  });
-}
-
-// Waits until `count` texts have been stored for a reload.
-const held = (page, count) => page.waitForFunction((count) => Object.keys(sessionStorage).filter((it) => /^porthole \d+$/.test(it)).length === count, count);
-
-async function reload(page) {
-  await page.reload();
-  await settled(page);
-}
-
 // Also while the inspector covers them.
 const titles = (page) => page.locator('.findings').locator('h2, h3, .note-heading').allTextContents();
-const dialog = (page) => page.getByRole('dialog');
 
 // Opens the form that dismisses a note.
 async function setNoteAside(page) {
@@ -318,10 +276,10 @@ for (const scheme of ['http', 'file']) {
     await part(other, parts.ghost.en).waitFor();
 
     await press(other, 'Saved sessions');
-    await dialog(other).getByRole('button', { name: 'Delete: Monday' }).click();
+    await confirmDelete(other, 'Delete: Monday');
     await dialog(other).getByRole('button', { name: 'Delete: Monday' }).waitFor({ state: 'detached' });
     assert.equal(await dialog(other).getByRole('button', { name: 'Open: Tuesday' }).count(), 1);
-    await dialog(other).getByRole('button', { name: 'Delete all stored data' }).click();
+    await confirmDelete(other, 'Delete all stored data');
     await dialog(other).getByText('No saved sessions.').waitFor();
     await other.keyboard.press('Escape');
     await showView(other, 'table');

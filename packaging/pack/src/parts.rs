@@ -7,7 +7,7 @@ use crate::embed::Embedded;
 use crate::{gallery, style};
 
 /// The scripts of `packaging/boot/` that follow the WebAssembly, in the order in which they run.
-const BOOT_SCRIPTS: [&str; 5] = ["unpack", "boot", "export", "clipboard", "keep"];
+const BOOT_SCRIPTS: [&str; 7] = ["unpack", "boot", "export", "clipboard", "database", "large_texts", "keep"];
 
 /// The script that wasm-bindgen writes, in Trunk's staging folder.
 pub(crate) const GLUE: &str = "page.js";

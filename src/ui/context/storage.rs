@@ -4,6 +4,9 @@ use js_sys::Promise;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+/// The window's event after another tab has deleted all stored data.
+pub(crate) const WIPED_EVENT: &str = "porthole-wiped";
+
 #[wasm_bindgen]
 extern "C" {
     /// The memo of this tab's session, or an empty string.
@@ -12,6 +15,9 @@ extern "C" {
     /// Stores the session's memo and input ids. Returns whether they will survive a reload.
     #[wasm_bindgen(js_namespace = porthole)]
     pub fn note(memo: &str, ids: &str) -> bool;
+    /// Resolves once every text from before the reload has been read, or is known to be lost.
+    #[wasm_bindgen(js_namespace = porthole)]
+    pub fn loaded() -> Promise;
     /// Whether the text of an input is stored.
     #[wasm_bindgen(js_namespace = porthole, js_name = isHeld)]
     pub fn is_held(id: u32) -> bool;
@@ -25,10 +31,10 @@ extern "C" {
     /// Resolves to the saved sessions, each an array of key, name, time and size.
     #[wasm_bindgen(js_namespace = porthole)]
     pub fn saved(lang: &str) -> Promise;
-    /// Saves this session under a name.
+    /// Saves this session under a name, and resolves to its key. `replaced` is the key of the session that it replaces, or empty.
     #[wasm_bindgen(js_namespace = porthole)]
-    pub fn save(name: &str, memo: &str, ids: &str) -> Promise;
-    /// Loads a saved session and resolves to its memo.
+    pub fn save(name: &str, memo: &str, ids: &str, replaced: &str) -> Promise;
+    /// Loads a saved session and resolves to an array of its memo and name, or to `undefined` if it has been deleted.
     #[wasm_bindgen(js_namespace = porthole)]
     pub fn open(key: &str) -> Promise;
     /// Stores the texts of the session loaded last, under ids offset by `first`.
@@ -42,7 +48,7 @@ extern "C" {
     pub(crate) fn page_url() -> String;
     #[wasm_bindgen(js_namespace = porthole, js_name = setPageUrl)]
     pub(crate) fn set_page_url(url: &str);
-    /// Deletes everything.
+    /// Deletes everything, in all tabs.
     #[wasm_bindgen(js_namespace = porthole)]
     pub fn wipe() -> Promise;
 }

@@ -2,33 +2,48 @@
 
 use std::rc::Rc;
 
+use gloo_events::EventListener;
 use js_sys::Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::ui::context::App;
-use crate::ui::context::input_store::Vault;
-use crate::ui::context::storage;
+use crate::ui::context::{App, Services, storage};
 use crate::ui::input::ids;
 use crate::ui::saved::session_file;
-use crate::ui::saved::state::{KeepMsg, Saved};
+use crate::ui::saved::state::{KeepMsg, Saved, SavedAs};
 use crate::ui::saved::strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, Overlay, Run};
 
 /// The session that this tab had before a reload, or an empty one.
-pub fn restored_session(vault: &Vault) -> AppState {
-    let state = AppState::from_memo(&storage::memo(), &storage::is_held);
-    vault.count_from(state.next_id());
+pub fn restored_session(services: &Services) -> AppState {
+    let memo = storage::memo();
+    let state = AppState::from_memo(&memo, &storage::is_held);
+    services.vault.count_from(state.next_id());
+    restore_masks(services, &memo);
     state
+}
+
+/// Adds the masks of a memo to those in use, which the session that undo restores still needs.
+fn restore_masks(services: &Services, memo: &str) {
+    let mut masks = services.client.masks();
+    session_file::read_masks(memo, &mut masks);
+    services.client.set_masks(masks);
 }
 
 /// Stores the session whenever it changes, and its texts once they have been analysed.
 #[hook]
 pub fn use_keep(app: &App) {
+    let starting = app.clone();
+    use_effect_with((), move |()| {
+        let on_wipe = starting.on(Msg::Keep(KeepMsg::WipedElsewhere));
+        let listener = web_sys::window().map(|window| EventListener::new(&window, storage::WIPED_EVENT, move |_| on_wipe.emit(())));
+        spawn_local(async move { report_lost_texts(&starting).await });
+        move || drop(listener)
+    });
     let noting = app.clone();
-    use_effect_with(session_file::write(&app.state), move |memo| {
+    use_effect_with(session_file::write_with_masks(&app.state, &app.services.client.masks()), move |memo| {
         if !storage::note(memo, &numbers(&noting.state.all_ids())) && !noting.state.inputs.is_empty() {
             noting.send(Msg::Keep(KeepMsg::Unkept(strings::DENIED.phrase())));
         }
@@ -47,6 +62,16 @@ pub fn use_keep(app: &App) {
             spawn_local(async move { list(&listing).await });
         }
     });
+}
+
+/// Large texts are in the database, so it takes a while to find out that one is missing.
+async fn report_lost_texts(app: &App) {
+    let _ = JsFuture::from(storage::loaded()).await;
+    let mut lost = app.state.ids();
+    lost.retain(|id| !storage::is_held(*id));
+    if !lost.is_empty() {
+        app.send(Msg::Keep(KeepMsg::Lost(lost)));
+    }
 }
 
 fn numbers(ids: &[u32]) -> String {
@@ -91,7 +116,7 @@ async fn list(app: &App) {
     app.send(Msg::Keep(KeepMsg::Listed(saved.collect())));
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SavedAction {
     /// Saves the current session under a name.
     Save(String),
@@ -107,34 +132,53 @@ pub enum SavedAction {
 pub fn act(app: &App, what: SavedAction) {
     let app = app.clone();
     spawn_local(async move {
-        let outcome = carry_out(&app, what).await.unwrap_or_else(|fault| fault);
-        app.send(Msg::Keep(KeepMsg::Done(outcome)));
+        app.send(Msg::Keep(match carry_out(&app, what).await {
+            Ok(outcome) => KeepMsg::Done(outcome),
+            Err(why) => KeepMsg::Failed(why),
+        }));
         list(&app).await;
     });
 }
 
 async fn carry_out(app: &App, what: SavedAction) -> Result<Text, Text> {
-    let failed = |_| strings::FAILED;
     match what {
-        SavedAction::Save(name) => {
-            hold_texts(app).await;
-            let ids = app.state.ids();
-            if !ids.iter().all(|id| storage::is_held(*id)) {
-                return Err(strings::NOT_ALL);
-            }
-            let memo = session_file::write(&AppState { before: None, ..(*app.state).clone() });
-            JsFuture::from(storage::save(&name, &memo, &numbers(&ids))).await.map(|_| strings::SAVED).map_err(failed)
-        }
-        SavedAction::Open(key) => {
-            let memo = JsFuture::from(storage::open(&key)).await.map_err(failed)?.as_string().ok_or(strings::FAILED)?;
-            let vault = &app.services.vault;
-            let first = vault.next_id();
-            vault.count_from(session_file::read(&memo, first).next_id());
-            storage::place(first);
-            app.send(Msg::Keep(KeepMsg::Open(Rc::from(memo), first)));
-            Ok(strings::OPENED)
-        }
-        SavedAction::Delete(key) => JsFuture::from(storage::unsave(&key)).await.map(|_| strings::DELETED).map_err(failed),
-        SavedAction::Wipe => JsFuture::from(storage::wipe()).await.map(|_| strings::WIPED).map_err(failed),
+        SavedAction::Save(name) => save(app, name).await,
+        SavedAction::Open(key) => open(app, key).await,
+        SavedAction::Delete(key) => JsFuture::from(storage::unsave(&key)).await.map(|_| strings::DELETED).or(Err(strings::FAILED)),
+        SavedAction::Wipe => JsFuture::from(storage::wipe()).await.map(|_| strings::WIPED).or(Err(strings::FAILED)),
     }
+}
+
+async fn save(app: &App, name: String) -> Result<Text, Text> {
+    hold_texts(app).await;
+    let ids = app.state.ids();
+    if !ids.iter().all(|id| storage::is_held(*id)) {
+        return Err(strings::NOT_ALL);
+    }
+    let session = AppState { before: None, saved_as: None, ..(*app.state).clone() };
+    let memo = session_file::write_with_masks(&session, &app.services.client.masks());
+    let replaced = match &app.state.saved_as {
+        Some(saved_as) if saved_as.name == name => saved_as.key.as_str(),
+        _ => "",
+    };
+    let key = JsFuture::from(storage::save(&name, &memo, &numbers(&ids), replaced)).await.or(Err(strings::FAILED))?;
+    app.send(Msg::Keep(KeepMsg::Saved(ids, SavedAs { key: key.as_string().unwrap_or_default(), name })));
+    Ok(strings::SAVED)
+}
+
+async fn open(app: &App, key: String) -> Result<Text, Text> {
+    let record = JsFuture::from(storage::open(&key)).await.or(Err(strings::FAILED))?;
+    if record.is_undefined() {
+        return Err(strings::GONE);
+    }
+    let record = Array::from(&record);
+    let memo = record.get(0).as_string().ok_or(strings::FAILED)?;
+    let name = record.get(1).as_string().unwrap_or_default();
+    let vault = &app.services.vault;
+    let first = vault.next_id();
+    vault.count_from(session_file::read(&memo, first).next_id());
+    storage::place(first);
+    restore_masks(&app.services, &memo);
+    app.send(Msg::Keep(KeepMsg::Open(Rc::from(memo), first, SavedAs { key, name })));
+    Ok(strings::OPENED)
 }

@@ -11,8 +11,11 @@ use crate::link::cover::Cover;
 use crate::model::part::PartId;
 use crate::parse::correction::{CorrectedFields, Correction};
 use crate::redact;
+use crate::redact::aliases::HideOptions;
+use crate::redact::masks::Masks;
 use crate::ui::input::{Input, Origin};
 use crate::ui::route::{Route, decode, encode, parse_part, part_word};
+use crate::ui::saved::state::SavedAs;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 use crate::ui::table::state::TableState;
@@ -20,6 +23,8 @@ use crate::ui::theme::Theme;
 
 /// Prefixes each line of the previous session, which undo restores.
 const BEFORE: char = '<';
+/// Starts the line of a mask.
+const MASK: &str = "mask ";
 /// Run numbers for a restored previous session. The restored current session has run 0, so `can_undo` holds for `JUST_NOW` and
 /// not for `LONG_AGO`.
 const JUST_NOW: u32 = u32::MAX;
@@ -95,6 +100,16 @@ pub fn write(state: &AppState) -> String {
         if *state.received.cover != Cover::default() {
             line("cover", &[&state.received.cover.to_text()]);
         }
+        if !state.note.is_empty() {
+            line("note", &[&masked(&state.note)]);
+        }
+        if state.hide != HideOptions::default() {
+            let HideOptions { addresses, hosts, namespaces, registries } = state.hide;
+            line("hide", &[addresses, hosts, namespaces, registries].map(flag));
+        }
+        if let Some(SavedAs { key, name }) = &state.saved_as {
+            line("saved", &[key, name]);
+        }
         if state.homework.set > 0 {
             line("set", &[&state.homework.set.to_string()]);
         }
@@ -133,6 +148,28 @@ pub fn write(state: &AppState) -> String {
         }
     }
     out
+}
+
+/// Like [`write()`], with the user's masks, which the worker's client holds. A mask must match exactly, so it is stored as it was typed.
+pub fn write_with_masks(state: &AppState, masks: &Masks) -> String {
+    let mut memo = write(state);
+    if !state.all_ids().is_empty() {
+        for text in masks.texts() {
+            memo += MASK;
+            memo += &encode(text);
+            memo.push('\n');
+        }
+    }
+    memo
+}
+
+/// Adds the masks of a memo to `masks`.
+pub fn read_masks(memo: &str, masks: &mut Masks) {
+    for line in memo.lines() {
+        if let Some(text) = line.strip_prefix(MASK).and_then(decode) {
+            masks.add(&text);
+        }
+    }
 }
 
 /// Masks secrets in text that the user typed.
@@ -196,6 +233,12 @@ impl AppState {
                 self.wish.dismissals.push(Dismissal { rule: (*rule).to_owned(), subject, reason: (*reason).to_owned() });
             }
             ["cover", cover] => self.received.cover = Rc::new(Cover::read(cover)),
+            ["note", note] => (*note).clone_into(&mut self.note),
+            ["hide", addresses, hosts, namespaces, registries, ..] => {
+                let [addresses, hosts, namespaces, registries] = [addresses, hosts, namespaces, registries].map(|it| !it.is_empty());
+                self.hide = HideOptions { addresses, hosts, namespaces, registries };
+            }
+            ["saved", key, name] => self.saved_as = Some(SavedAs { key: (*key).to_owned(), name: (*name).to_owned() }),
             ["set", set] => self.homework.set = set.parse().ok()?,
             ["answer", question, choice] => self.homework.answers.push(((*question).to_owned(), choice.parse().ok()?)),
             ["shared", version, payload] => {

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::order::SharedSort;
-use crate::ui::input::Input;
+use crate::ui::input::{Input, Origin};
 use crate::ui::lines::Lines;
-use crate::ui::saved::session_file;
+use crate::ui::saved::{session_file, strings};
 use crate::ui::state::on_demand::Answers;
-use crate::ui::state::{AppState, Run};
+use crate::ui::state::{AppState, Overlay, Run};
 
 /// What the page knows about the browser's storage.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -34,12 +34,28 @@ pub struct Saved {
     pub bytes: u64,
 }
 
+/// The saved session that "Save" replaces if the name is unchanged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SavedAs {
+    /// The storage key.
+    pub key: String,
+    pub name: String,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub enum KeepMsg {
     /// The list of saved sessions has loaded.
     Listed(Rc<[Saved]>),
-    /// An action has succeeded or failed.
+    /// An action has succeeded.
     Done(Text),
+    /// An action has failed.
+    Failed(Text),
+    /// The session with these input ids has been saved.
+    Saved(Vec<u32>, SavedAs),
+    /// The texts of these inputs did not survive the reload.
+    Lost(Vec<u32>),
+    /// Another tab has deleted all stored data.
+    WipedElsewhere,
     /// Something would not survive a reload, for this reason.
     Unkept(Phrase),
     /// The user closed that warning.
@@ -47,28 +63,52 @@ pub enum KeepMsg {
     /// Restores the inputs that were removed earlier, next to the current ones.
     BringBack,
     /// Opens a saved session, given its memo and the offset for its input ids.
-    Open(Rc<str>, u32),
+    Open(Rc<str>, u32, SavedAs),
 }
 
 impl AppState {
     pub(crate) fn update_saved(&mut self, msg: KeepMsg) {
         match msg {
-            KeepMsg::Listed(saved) => self.keeping.saved = Some(saved),
+            KeepMsg::Listed(saved) => {
+                self.forget_deleted(&saved);
+                self.keeping.saved = Some(saved);
+            }
             KeepMsg::Done(outcome) => self.keeping.outcome = Some(outcome),
+            KeepMsg::Failed(why) if self.overlay == Some(Overlay::Saved) => self.keeping.outcome = Some(why),
+            KeepMsg::Failed(why) => self.keeping.unkept = Some(why.phrase()),
+            KeepMsg::Saved(ids, saved_as) if ids == self.ids() => self.saved_as = Some(saved_as),
+            KeepMsg::Lost(ids) => {
+                self.drop_lost_inputs(&|id| !ids.contains(&id));
+                self.restart(self.can_undo());
+            }
+            KeepMsg::WipedElsewhere => {
+                self.keeping.saved = Some(Rc::default());
+                if !self.inputs.is_empty() {
+                    self.keeping.unkept = Some(strings::WIPED_ELSEWHERE.phrase());
+                }
+            }
             KeepMsg::Unkept(why) if !self.keeping.warned => {
                 self.keeping.unkept = Some(why);
                 self.keeping.warned = true;
             }
-            KeepMsg::Unkept(_) => {}
+            KeepMsg::Unkept(_) | KeepMsg::Saved(..) => {}
             KeepMsg::BringBack => self.bring_back(),
             KeepMsg::UnkeptRead => self.keeping.unkept = None,
-            KeepMsg::Open(memo, first) => {
-                let opened = session_file::read(&memo, first);
+            KeepMsg::Open(memo, first, saved_as) => {
+                let opened = Self { saved_as: Some(saved_as), ..session_file::read(&memo, first) };
                 let before = (!self.inputs.is_empty()).then(|| Rc::new(self.snapshot()));
                 self.replace_session(opened);
                 self.before = before;
                 self.start();
             }
+        }
+    }
+
+    /// Forgets the name of a saved session that no longer exists, so that it leaves the tab's storage too.
+    fn forget_deleted(&mut self, saved: &[Saved]) {
+        self.saved_as.take_if(|own| saved.iter().all(|it| it.key != own.key));
+        if let Some(before) = &mut self.before {
+            Rc::make_mut(before).forget_deleted(saved);
         }
     }
 
@@ -128,12 +168,27 @@ impl AppState {
         }
     }
 
-    /// Restores a session from its memo and starts its analysis. Inputs whose text is no longer stored are dropped.
+    /// Restores a session from its memo and starts its analysis.
     pub fn from_memo(memo: &str, is_held: &dyn Fn(u32) -> bool) -> Self {
         let mut state = session_file::read(memo, 0);
-        state.inputs.retain(|it| is_held(it.id));
-        state.beside.retain(|it| is_held(it.id));
+        state.drop_lost_inputs(is_held);
         state.restart(state.can_undo());
         state
+    }
+
+    /// Drops the inputs whose text is no longer stored, and names them in a warning.
+    fn drop_lost_inputs(&mut self, is_held: &dyn Fn(u32) -> bool) {
+        let mut names = Vec::new();
+        for input in self.inputs.iter().chain(&self.beside) {
+            // A shared diagnosis opens again from the address or from the page itself.
+            if !is_held(input.id) && input.origin != Origin::Shared {
+                names.push(input.name.as_str());
+            }
+        }
+        if !names.is_empty() {
+            self.keeping.unkept = Some(strings::lost(&names.join(" · ")));
+        }
+        self.inputs.retain(|it| is_held(it.id));
+        self.beside.retain(|it| is_held(it.id));
     }
 }

@@ -9,6 +9,7 @@ use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::{Input, human_size};
+use crate::ui::saved::delete_button::DeleteButton;
 use crate::ui::saved::effects::{SavedAction, act};
 use crate::ui::saved::state::{KeepMsg, Saved};
 use crate::ui::saved::strings;
@@ -26,7 +27,7 @@ pub fn saved_overlay(app: &App) -> Html {
     let from_file = web_sys::window().and_then(|it| it.location().protocol().ok()).is_some_and(|it| it == "file:");
     let content = html! {
         <>
-            if app.state.analysis.is_some() { { save_form(app) } }
+            if app.state.analysis.is_some() { { save_form(app, saved) } }
             <p role="status">{ keeping.outcome.map(|it| app.t(it)) }</p>
             { removed_earlier(app) }
             if saved.is_empty() {
@@ -39,7 +40,9 @@ pub fn saved_overlay(app: &App) -> Html {
                 <p class="soft">{ app.t(strings::WHERE_WHY) }</p>
                 <p class="soft">{ app.t(if from_file { strings::WHERE_FILE } else { strings::WHERE_SITE }) }</p>
             </div>
-            <button type="button" class="button" onclick={does(app, SavedAction::Wipe)}>{ icon(Glyph::Bin) }{ app.t(strings::WIPE) }</button>
+            <DeleteButton app={app.clone()} name={app.t(strings::WIPE)} question={strings::CONFIRM_WIPE} action={SavedAction::Wipe}>
+                { icon(Glyph::Bin) }{ app.t(strings::WIPE) }
+            </DeleteButton>
         </>
     };
     modal(app, "saved", strings::SAVED_SESSIONS, content)
@@ -75,12 +78,25 @@ fn does(app: &App, what: SavedAction) -> Callback<MouseEvent> {
     Callback::from(move |_| act(&app, what.clone()))
 }
 
-fn save_form(app: &App) -> Html {
-    // The default name is that of the cluster, or else the first headline, or else the name of the first input.
-    let analysis = app.state.analysis.as_ref();
-    let called = analysis.map(|it| it.brief.called.clone()).filter(|it| !it.is_empty());
-    let headline = || analysis.and_then(|it| it.brief.diagnosis.incidents.first()).map(|it| app.p(&it.headline).to_string());
-    let name = called.or_else(headline).or_else(|| app.state.inputs.first().map(|it| it.name.clone())).unwrap_or_default();
+/// The name under which the session was saved, or else that of the cluster, the first headline or the first input.
+fn offered_name(app: &App) -> String {
+    if let Some(saved_as) = &app.state.saved_as {
+        return saved_as.name.clone();
+    }
+    if let Some(analysis) = &app.state.analysis {
+        if !analysis.brief.called.is_empty() {
+            return analysis.brief.called.clone();
+        }
+        if let Some(incident) = analysis.brief.diagnosis.incidents.first() {
+            return app.p(&incident.headline).to_string();
+        }
+    }
+    app.state.inputs.first().map(|it| it.name.clone()).unwrap_or_default()
+}
+
+fn save_form(app: &App, saved: &[Saved]) -> Html {
+    let name = offered_name(app);
+    let is_saved = app.state.saved_as.as_ref().is_some_and(|own| saved.iter().any(|it| it.key == own.key));
     let onsubmit = {
         let app = app.clone();
         Callback::from(move |event: SubmitEvent| {
@@ -96,20 +112,21 @@ fn save_form(app: &App) -> Html {
         <form class="save-form" {onsubmit}>
             <label>{ app.t(strings::NAME) }<input ~defaultValue={name} required=true maxlength="80" autocomplete="off" /></label>
             <button type="submit" class="button is-primary">{ app.t(strings::SAVE) }</button>
+            if is_saved { <p class="soft">{ app.t(strings::REPLACES) }</p> }
         </form>
     }
 }
 
 fn saved_row(app: &App, saved: &Saved) -> Html {
-    let button = |text, what| {
-        let text = app.t(text);
-        html! { <button type="button" class="button" aria-label={format!("{text}: {}", saved.name)} onclick={does(app, what)}>{ text }</button> }
-    };
+    let (open, delete) = (app.t(strings::OPEN), app.t(strings::DELETE));
     html! {
         <li key={saved.key.clone()}>
             <div><strong>{ &saved.name }</strong><p class="soft">{ format!("{} · {}", saved.made, human_size(saved.bytes)) }</p></div>
-            { button(strings::OPEN, SavedAction::Open(saved.key.clone())) }
-            { button(strings::DELETE, SavedAction::Delete(saved.key.clone())) }
+            <button type="button" class="button" aria-label={format!("{open}: {}", saved.name)} onclick={does(app, SavedAction::Open(saved.key.clone()))}>
+                { open }
+            </button>
+            <DeleteButton app={app.clone()} name={format!("{delete}: {}", saved.name)} question={strings::CONFIRM_DELETE}
+                action={SavedAction::Delete(saved.key.clone())}>{ delete }</DeleteButton>
         </li>
     }
 }

@@ -48,6 +48,9 @@ fn busy_session() -> AppState {
         tracing: true,
         homework: Homework { set: 3, answers: vec![("etcd-count".to_owned(), 1)], ..Homework::default() },
         rounds: vec![2],
+        note: "Since the deploy.\n请看 cart".to_owned(),
+        hide: HideOptions { addresses: true, hosts: false, namespaces: true, registries: false },
+        saved_as: Some(SavedAs { key: "saved m1x".to_owned(), name: "Monday 早班".to_owned() }),
         ..with_inputs()
     }
 }
@@ -112,4 +115,47 @@ fn input_ids_are_offset_when_a_session_is_opened() {
     assert_eq!(state.inputs.iter().map(|it| it.id).collect::<Vec<_>>(), [12]);
     assert_eq!(state.next_id(), 13);
     assert_eq!(state.before.map(|it| it.inputs.len()), Some(2));
+}
+
+#[test]
+fn a_new_diagnosis_starts_without_the_note_and_the_saved_name() {
+    let cleared = state_after(&busy_session(), [Msg::Note("Look at cart".to_owned()), Msg::Clear]);
+    assert_eq!((cleared.note.as_str(), &cleared.saved_as), ("", &None));
+    assert_eq!(state_after(&cleared, [Msg::Undo]).note, "Look at cart");
+}
+
+#[test]
+fn masks_are_stored_in_order_while_there_is_a_text_to_mask() {
+    let mut masks = Masks::default();
+    masks.add("Acme Ltd\n客户 100%");
+    for state in [busy_session(), state_after(&busy_session(), [Msg::Clear])] {
+        let memo = write_with_masks(&state, &masks);
+        let mut restored = Masks::default();
+        read_masks(&memo, &mut restored);
+        assert_eq!(restored, masks);
+        assert_eq!(read(&memo, 0), read(&write(&state), 0));
+    }
+    assert_eq!(write_with_masks(&AppState::default(), &masks), "");
+}
+
+#[test]
+fn a_memo_without_privacy_choices_is_read_with_the_defaults() {
+    let memo = "input 0 paste 120 paste\ndismiss crashloop  known\ncluster 0\nroute %23v%3Dnodes\n";
+    let (state, mut masks) = (read(memo, 0), Masks::default());
+    read_masks(memo, &mut masks);
+    assert_eq!((state.inputs.len(), state.wish.dismissals.len(), state.view), (1, 1, View::Nodes));
+    assert_eq!((state.note.as_str(), state.hide, masks), ("", HideOptions::default(), Masks::default()));
+}
+
+#[test]
+fn a_secret_in_the_note_is_not_stored() {
+    let memo = write(&AppState { note: "Try postgres://app:correct-horse@db/shop".to_owned(), ..with_inputs() });
+    assert!(memo.contains("note Try") && !memo.contains("correct-horse"), "{memo}");
+}
+
+#[test]
+fn an_input_whose_text_is_lost_is_named() {
+    let state = AppState::from_memo(&write(&with_inputs()), &|id| id == 1);
+    assert_eq!(state.ids(), [1]);
+    assert!(state.keeping.unkept.is_some_and(|it| it.en.contains("paste (2)")));
 }
