@@ -32,6 +32,7 @@ use crate::model::pod::Container;
 use crate::model::query::pods::{list_names, pod_status};
 use crate::model::statement::Carrier;
 use crate::model::status::{Sign, State};
+use crate::model::traffic::Flow;
 
 /// Longest message in a headline.
 const MAX_MESSAGE_CHARS: usize = 160;
@@ -134,7 +135,8 @@ fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<(Limit, 
     all.extend(unsettled_resource(ranked, unconfirmed).map(unless_noted));
     all.extend(last_requests_failed(ranked).or_else(|| just_restarted(ranked)).map(open));
     all.extend(of_rules);
-    all.extend(rare_route(input).map(|doubt| (Limit::Unsettled, doubt)));
+    all.extend(failing_route(input, input.noise.short_failure(input)).map(open));
+    all.extend(failing_route(input, input.noise.worst).map(|doubt| (Limit::Unsettled, doubt)));
     all.extend(ranked.candidates.iter().position(|note| note.may_be_needed).map(|at| (Limit::Unsettled, Doubt::Note(at))));
     all.extend(dump_without_application(input).map(open));
     // Without a good state, the answer already says that the text is not enough.
@@ -145,8 +147,8 @@ fn unsettled(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> Option<(Limit, 
     all.into_iter().min_by_key(|(limit, _)| *limit != Limit::Unjudged)
 }
 
-fn rare_route(input: &Input<'_>) -> Option<Doubt> {
-    let (backend, flow) = input.noise.worst?;
+fn failing_route(input: &Input<'_>, route: Option<(&ObjectRef, &Flow)>) -> Option<Doubt> {
+    let (backend, flow) = route?;
     let (route, status) = (flow.route.as_deref()?, flow.requests.back()?.status);
     Some(Doubt::Own(say!(rare_route, n = flow.total, route, name = whole_of(input, backend).name, status)))
 }

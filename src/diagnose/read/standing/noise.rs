@@ -22,6 +22,8 @@ use crate::model::traffic::{Answered, Flow, TREND};
 const RARE: usize = 20;
 /// Rare routes that together have one in this many requests are an outage.
 const MANY: usize = 5;
+/// Fewer server errors on a route may be a coincidence.
+const MIN_ERRORS: usize = 3;
 
 #[derive(Default)]
 pub(crate) struct Noise<'a> {
@@ -33,6 +35,22 @@ pub(crate) struct Noise<'a> {
 }
 
 impl<'a> Noise<'a> {
+    /// A route in a log that the user chose, whose requests are too few for an outage, but have all got a server error.
+    pub(crate) fn short_failure(&self, cluster: &'a Cluster) -> Option<(&'a ObjectRef, &'a Flow)> {
+        // After a fault, the test of the repair judges the logs.
+        let chosen =
+            serving(cluster).filter(|(_, log)| cluster.provenance.earlier.is_empty() && !cluster.provenance.is_collected(log.first_line));
+        for (pod, log) in chosen {
+            for route in log.flows.values().filter(|flow| flow.route.is_some() && !flow.has_succeeded()) {
+                let errors = route.requests.iter().filter(|request| request.status >= 500 && !self.lines.contains(&request.line));
+                if errors.count() >= MIN_ERRORS && route.requests.back().is_some_and(|last| is_present(cluster, log, last, false)) {
+                    return Some((pod, route));
+                }
+            }
+        }
+        None
+    }
+
     pub(crate) fn find(cluster: &'a Cluster) -> Self {
         let rollouts = LazyCell::new(|| Rollouts::new(cluster));
         let names = LazyCell::new(|| RouteNames::new(&cluster.graph));
