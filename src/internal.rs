@@ -24,15 +24,17 @@ pub use crate::link::cover::{Cover, CoverDraft, MAX_NOTE_CHARS};
 pub use crate::link::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
 pub use crate::link::message::{FoundLink, find_link};
 pub use crate::link::outgoing::Outgoing;
-pub use crate::link::outgoing::paste::paste_lines;
+pub use crate::link::outgoing::contents::{Contents, Scope};
 pub use crate::link::page_url::page_url;
-pub use crate::link::scope::{Scope, shareable_session};
+pub use crate::link::quotes::{Quote, QuoteKind};
+pub use crate::link::redacted::Redacted;
 pub use crate::model::calls::{calls, references};
 pub use crate::model::remarks::unread_kinds_remark;
 pub use crate::teach::lesson::short_class::short_class;
 pub use crate::ui::diagram::poster::Poster;
 pub use crate::ui::diagram::simulated::simulated;
 pub use crate::ui::diagram::steps::markdown_map;
+pub use crate::ui::share::comparison::{second_side, shared_sides};
 pub use crate::ui::share::headline::with_headline;
 
 /// Adds a file that the user has named, so that it is read whatever its type.
@@ -56,6 +58,11 @@ pub fn set_sender_note(document: &mut crate::export::json::Document<'_>, note: O
 /// Whether a report is about the link for one incident.
 pub fn is_incident_excerpt(report: &crate::report::Report) -> bool {
     crate::report::excerpt::Totals::carried_by(&report.sources).is_some()
+}
+
+/// The kept and the original number of lines of the lists that were cut before a report's text was shared.
+pub fn cut_lines(report: &crate::report::Report) -> Option<(u64, u64)> {
+    crate::report::excerpt::cut_lines(&report.sources)
 }
 
 /// Sets how many bytes of memory what is read may take, by its estimate.

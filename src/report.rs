@@ -134,6 +134,11 @@ impl Report {
         self.clusters().into_iter().flat_map(|(cluster, _)| cluster.states())
     }
 
+    /// The number of lines in all sources.
+    pub(crate) fn lines(&self) -> u64 {
+        self.sources.iter().map(|source| u64::from(source.lines)).sum()
+    }
+
     /// Selects a cluster by its index in [`Self::clusters`], or the first if the index is out of range.
     pub fn select_cluster(&mut self, at: usize) {
         let at = if at <= self.others.len() { at } else { 0 };

@@ -21,12 +21,6 @@
       .replace(/\s+/g, ' ');
   };
 
-  // The visible area of the diagram: x, y, width and height in scene units.
-  porthole.seen = function () {
-    const canvas = document.querySelector('.dg-canvas');
-    return (canvas && (canvas.getAttribute('viewBox') || canvas.dataset.viewBox)) || '';
-  };
-
   function save(name, blob) {
     const link = document.createElement('a');
     link.href = URL.createObjectURL(blob);

@@ -14,7 +14,7 @@ use crate::catalogue::target::Target;
 use crate::catalogue::{Circumstances, Meaning, finder};
 
 /// The meaning of a message.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Chain {
     /// The entry that represents the message: the wrapper if there is one, else the cause itself.
     pub outer: Meaning,

@@ -73,7 +73,6 @@ impl KeyMoment {
 }
 
 /// The moments of an open incident, the oldest first. Empty unless the text dates two.
-#[cfg(feature = "internal")]
 pub(crate) fn of_open(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Vec<KeyMoment> {
     let moments = while_failing(cluster, diagnosis, incident);
     if moments.len() < 2 { Vec::new() } else { moments }

@@ -85,6 +85,20 @@ pub struct DiagramRequest {
     pub moves: Vec<(ObjectRef, String)>,
 }
 
+impl DiagramRequest {
+    /// The same request, if the objects have other names.
+    pub(crate) fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
+        Self {
+            objects: self.objects.iter().map(|id| id.renamed(rename)).collect(),
+            parts: self.parts.iter().map(|part| part.renamed(rename)).collect(),
+            opened: self.opened.iter().map(|part| part.renamed(rename)).collect(),
+            moves: self.moves.iter().map(|(pod, node)| (pod.renamed(rename), rename(node))).collect(),
+            namespace: self.namespace.as_deref().map(rename),
+            ..*self
+        }
+    }
+}
+
 /// The chip that folds everything that the user has opened.
 pub fn close_chip() -> PartId {
     group("close", "")

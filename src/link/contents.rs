@@ -3,7 +3,8 @@
 use crate::diagnose::diagnosis::Limit;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
-use crate::link::excerpt::{Detail, Extent, Filter, Visit, excerpt_of};
+use crate::link::draft::Draft;
+use crate::link::excerpt::{Choice, Extent, Filter, Visit, excerpt_of};
 use crate::link::notes::Notes;
 use crate::model::remarks::unknown_context_remark;
 use crate::parse::message::NOT_COLLECTED;
@@ -15,14 +16,8 @@ pub const NAME: &str = "shared";
 pub const PREFIX: &str = "shared/";
 
 /// Packs the texts of a report. `walk` visits the lines in order; `notes` has corrections, dismissals and the shown cluster.
-pub(crate) fn parcel_of(
-    report: &Report,
-    notes: &Notes,
-    detail: Detail,
-    extent: Extent,
-    walk: impl FnOnce(&Filter<'_>, &mut Visit<'_>),
-) -> Payload {
-    let mut excerpt = excerpt_of(report, detail, extent, walk);
+pub(super) fn draft_of(report: &Report, notes: &Notes, choice: Choice<'_>, walk: impl FnOnce(&Filter<'_>, &mut Visit<'_>)) -> Draft {
+    let mut excerpt = excerpt_of(report, choice, walk);
     // The recipient reads the excerpt to its end, and must not take it for the whole input.
     let records_gaps = report.clusters().iter().any(|(_, it)| it.limit == Some(Limit::NotCollected));
     if stop_notices(&report.sources).next().is_some() && !records_gaps {
@@ -40,10 +35,10 @@ pub(crate) fn parcel_of(
         excerpt.texts.push(Named { name: "unjudged".to_owned(), text: last.kind.remark() });
     }
     // The recipient must see how much was checked, although the lines that show no fault stay behind.
-    let has_cut_logs = extent != Extent::All && !report.cluster.log_texts.is_empty();
+    let has_cut_logs = choice.extent != Extent::All && !report.cluster.log_texts.is_empty();
     let counts_requests = !report.cluster.pods.is_empty() || !provenance.traffic.is_empty();
     if has_cut_logs && counts_requests && report.others.is_empty() && provenance.remarks.sender_requests.is_none() {
         excerpt.texts.push(Named { name: "checked".to_owned(), text: provenance.request_count().remark() });
     }
-    Payload { notes: notes.moved(report, &excerpt.moved).to_text(), texts: excerpt.texts }
+    Draft::new(Payload { notes: notes.moved(report, &excerpt.moved).to_text(), texts: excerpt.texts }, excerpt.origins)
 }

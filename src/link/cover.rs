@@ -2,8 +2,7 @@
 //!
 //! A cover is a few more lines of the payload's notes, which earlier releases skip.
 
-use crate::link::notes::note_line;
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -13,10 +12,13 @@ use crate::base::strings::truncate;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::incident::Incident;
 use crate::ingest::link_format::Payload;
-use crate::link::aliases;
+use crate::link::excerpt::{is_prompt, is_received};
+use crate::link::notes::note_line;
 use crate::link::outgoing::Outgoing;
+use crate::link::outgoing::contents::LOG_CONTEXT;
+use crate::link::redacted::Redacted;
 use crate::model::object_ref::ObjectRef;
-use crate::redact::aliases::{Aliases, HideOptions};
+use crate::redact::aliases::Aliases;
 use crate::redact::masks::Masks;
 use crate::report::Report;
 use crate::session::Session;
@@ -24,8 +26,6 @@ use crate::session::Session;
 pub const MAX_NOTE_CHARS: usize = 280;
 /// Masks and pseudonyms can make a note longer than it was typed.
 const MAX_LINE_CHARS: usize = 600;
-/// The lines on each side of the open one: enough for most tracebacks.
-const LOG_CONTEXT: u32 = 30;
 const MAX_ADDED: usize = 5;
 
 /// A cover as the sender chose it, before masking.
@@ -36,19 +36,17 @@ pub struct CoverDraft {
     pub incident: usize,
     /// The open line of a log.
     pub log: Option<Span>,
-    /// Whether the lines around it may leave even if the diagnosis does not need them.
-    pub includes_log: bool,
-    /// The indices of the sources that were added to a received diagnosis.
-    pub added: Vec<usize>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cover {
     pub note: String,
     /// The rule and the subject of its cause, because an index would not survive an excerpt or a later release.
-    incident: Option<(String, String)>,
+    pub incident: Option<(String, String)>,
     pub log: SharedLog,
     pub added: Vec<Phrase>,
+    /// Whether the text is whole, and meant only for the user who made the file.
+    pub is_private: bool,
 }
 
 /// Some lines of one log, numbered from 1.
@@ -61,39 +59,50 @@ pub struct SharedLog {
 }
 
 impl CoverDraft {
-    /// `session` and `report` have the masks already, and `payload` has the pseudonyms too.
-    pub fn add_to(&self, payload: &mut Payload, session: &Session, report: &Report, masks: &Masks, hide: HideOptions) {
-        if *self == Self::default() {
-            return;
-        }
-        let mut aliases = aliases(report, hide);
+    /// The payload of `outgoing` with this cover. `session` and `report` are the sender's, with the masks already.
+    pub fn on(&self, outgoing: &Outgoing, session: &Session, report: &Report, masks: &Masks, aliases: &mut Aliases) -> Payload {
         let diagnosis = &report.diagnosis;
         let incident = diagnosis.incidents.get(self.incident).filter(|_| self.incident > 0).and_then(|open| cause_of(diagnosis, open));
-        let added = self.added.iter().filter_map(|at| report.sources.get(*at)).flat_map(|source| &source.blocks);
-        let added = added.filter(|block| block.format != "unknown").take(MAX_ADDED).map(|block| &block.taken_for);
-        let cover = Cover {
-            log: self.shared_log(payload, session, report, &mut aliases).unwrap_or_default(),
-            note: aliases.text(&Outgoing::note(session, report, masks, self.note.trim())),
+        let mut cover = Cover {
+            log: self.shared_log(outgoing, session, report, aliases).unwrap_or_default(),
+            note: aliases.text(&Redacted::note(session, report, masks, self.note.trim())),
             incident: incident.map(|(rule, subject)| (rule, aliases.text(&subject))),
-            added: added.map(|what| Phrase { en: aliases.text(&what.en), zh: aliases.text(&what.zh) }).collect(),
+            added: added_outputs(outgoing, report),
+            is_private: false,
         };
-        payload.notes += &cover.to_text();
+        if cover.incident_in(&outgoing.report().diagnosis).is_none_or(|at| at == 0) {
+            cover.incident = None;
+        }
+        Payload { notes: outgoing.payload().notes.clone() + &cover.to_text(), texts: outgoing.payload().texts.clone() }
     }
 
-    fn shared_log(&self, payload: &Payload, session: &Session, report: &Report, aliases: &mut Aliases) -> Option<SharedLog> {
+    /// The shared lines around the open one.
+    fn shared_log(&self, outgoing: &Outgoing, session: &Session, report: &Report, aliases: &mut Aliases) -> Option<SharedLog> {
         let open = self.log?;
         let log = report.cluster.log_texts.iter().find(|log| log.span.has_line(open))?;
         let number = |line: u32| line - log.span.line + 1;
-        let (first, last) = (open.line.saturating_sub(LOG_CONTEXT).max(log.span.line), (open.line + LOG_CONTEXT).min(log.span.last));
-        let around = Outgoing::reduced(session, report).lines(open.source.0, first, last + 1);
-        let mut lines: Vec<(u32, String)> = (number(first)..).zip(around.iter().map(|line| aliases.text(line))).collect();
-        if !self.includes_log {
-            let leaving: BTreeSet<&str> = payload.texts.iter().flat_map(|named| named.text.lines()).collect();
-            lines.retain(|(_, line)| !line.trim().is_empty() && leaving.contains(line.as_str()));
+        let around = open.line.saturating_sub(LOG_CONTEXT).max(log.span.line)..=(open.line + LOG_CONTEXT).min(log.span.last);
+        let mut lines = BTreeMap::new();
+        for (line, text) in outgoing.lines_from(open.source.0.checked_sub(session.first)?).filter(|(line, _)| around.contains(line)) {
+            // A command comes before the first line of its log, and a count after its line.
+            if !is_prompt(text) && !text.trim().is_empty() && text != "```" {
+                lines.entry(number(line)).or_insert_with(|| text.to_owned());
+            }
         }
         let name = aliases.text(log.name.as_deref().unwrap_or_default());
-        Some(SharedLog { name, last_line: number(log.span.last), open_line: number(open.line), lines })
+        Some(SharedLog { name, last_line: number(log.span.last), open_line: number(open.line), lines: lines.into_iter().collect() })
     }
+}
+
+/// What a reply holds beside the text that its sender has received, as its own recipient reads it.
+fn added_outputs(outgoing: &Outgoing, sender: &Report) -> Vec<Phrase> {
+    if !sender.sources.iter().any(is_received) {
+        return Vec::new();
+    }
+    // The texts are in the order of their sources, and Porthole's own remarks follow them.
+    let sources = outgoing.sources().into_iter().filter_map(|at| sender.sources.get(at as usize)).zip(&outgoing.report().sources);
+    let blocks = sources.filter(|(own, _)| !is_received(own)).flat_map(|(_, shared)| &shared.blocks);
+    blocks.filter(|block| block.format != "unknown").take(MAX_ADDED).map(|block| block.taken_for.clone()).collect()
 }
 
 impl Cover {
@@ -104,6 +113,7 @@ impl Cover {
         for line in notes.lines() {
             match truncate(line, MAX_LINE_CHARS).split('\t').collect::<Vec<_>>()[..] {
                 ["note", note, ..] => note.clone_into(&mut cover.note),
+                ["private", ..] => cover.is_private = true,
                 ["incident", rule, subject, ..] => cover.incident = Some((rule.to_owned(), subject.to_owned())),
                 ["added", en, zh, ..] if cover.added.len() < MAX_ADDED => cover.added.push(Phrase { en: en.to_owned(), zh: zh.to_owned() }),
                 ["log", name, last, open, ..] => {
@@ -122,6 +132,9 @@ impl Cover {
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         let mut line = |words: &[&str]| text += &truncate(&note_line(words), MAX_LINE_CHARS);
+        if self.is_private {
+            line(&["private"]);
+        }
         if !self.note.is_empty() {
             line(&["note", &self.note]);
         }

@@ -1,7 +1,6 @@
 //! The text behind a report: the recognised lines, without fields that are never used. It gives the same report when it is read again, so
 //! links carry it instead of findings.
 
-pub mod cut;
 pub(crate) mod kept;
 mod needless;
 mod objects;
@@ -10,17 +9,18 @@ mod spread;
 
 use std::borrow::Cow;
 
-use serde::{Deserialize, Serialize};
-
 use crate::base::scan;
 use crate::ingest::link_format::named::Named;
+use crate::link::contents::PREFIX;
+use crate::link::draft::Place;
 use crate::link::excerpt::kept::Kept;
 use crate::link::excerpt::needless::Needless;
 use crate::link::excerpt::objects::Objects;
 use crate::link::excerpt::plain::Plain;
 use crate::link::excerpt::spread::Spread;
+use crate::link::reduce::quotes::Wanted;
 use crate::parse::formats::alerts::ALERTS;
-use crate::report::{BlockReport, Report};
+use crate::report::{BlockReport, Report, SourceReport};
 
 /// Receives a source index, a line number and the text of that line.
 pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
@@ -28,23 +28,8 @@ pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
 /// Receives the same as a [`Visit`], and returns whether the excerpt may need that line.
 pub(crate) type Filter<'a> = dyn Fn(u32, u32, &str) -> bool + 'a;
 
-/// JSON with a longer first line is spread over several lines.
-const LONG_LINE_LEN: usize = 1_000;
-
 /// Begins the prompt of a command that ran on a node. The name of the real user is not shared.
 const HOST_PROMPT: &str = "root@";
-
-/// How much detail about healthy objects an excerpt includes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Detail {
-    /// Everything.
-    #[default]
-    Whole,
-    /// Pods without findings only as rows of `kubectl get pods`.
-    ReportSummary,
-    /// Like `ReportSummary`, but healthy nodes also become rows, and only pods related to the incidents are kept.
-    Incidents,
-}
 
 /// Which lines an excerpt keeps. More lines may hold more secrets, so the least that gives the same incidents is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,17 +49,40 @@ pub struct Excerpt {
     pub texts: Vec<Named>,
     /// The new positions of the blocks.
     pub moved: Vec<Moved>,
+    /// Where each line of the texts comes from.
+    pub origins: Vec<Place>,
 }
 
 /// Maps the first line of a block from (source index, line) to (text name, line).
 pub type Moved = ((u32, u32), (String, u32));
 
+/// What an excerpt keeps.
+#[derive(Clone, Copy)]
+pub(super) struct Choice<'a> {
+    /// The number of the first source.
+    pub first: u32,
+    pub extent: Extent,
+    /// Further lines. A received text that is wanted stays as it is.
+    pub wanted: &'a Wanted<'a>,
+    /// Whether the pods without findings become rows of `kubectl get pods`.
+    pub has_pod_rows: bool,
+}
+
 /// The excerpt of the texts of a report. `walk` visits the lines in order, and may skip those that the filter rejects.
-pub(crate) fn excerpt_of(report: &Report, detail: Detail, extent: Extent, walk: impl FnOnce(&Filter<'_>, &mut Visit<'_>)) -> Excerpt {
-    let (plain, kept) = (Plain::new(report, detail), &Kept::new(report));
-    let mut writer = Writer { report, extent, kept, plain, source: None, text: Text::default(), excerpt: Excerpt::default() };
-    let may_need = |source, number, line: &str| extent != Extent::Used || !is_unused_log_line(report, kept, (source, number), line);
-    walk(&may_need, &mut |source, number, line| writer.line(source, number, line));
+pub(super) fn excerpt_of(report: &Report, choice: Choice<'_>, walk: impl FnOnce(&Filter<'_>, &mut Visit<'_>)) -> Excerpt {
+    let (plain, kept) = (if choice.has_pod_rows { Plain::new(report) } else { Plain::default() }, &Kept::new(report, choice.first));
+    let mut writer = Writer { report, choice, kept, plain, source: None, text: Text::default(), excerpt: Excerpt::default() };
+    let may_need = |source, number, line: &str| {
+        choice.extent != Extent::Used || choice.wanted.has((source, number)) || !is_unused_log_line(report, kept, (source, number), line)
+    };
+    walk(&may_need, &mut |source, number, line| {
+        if writer.source != Some(source) {
+            writer.begin(source);
+        }
+        let before = writer.text.lines;
+        writer.line(source, number, line);
+        writer.excerpt.origins.extend((before..writer.text.lines).map(|_| (source, number)));
+    });
     writer.end();
     writer.excerpt.texts.extend(writer.plain.rows(report));
     writer.excerpt
@@ -95,7 +103,7 @@ fn keeps_log_line(kept: &Kept, log: &BlockReport, (source, number): (u32, u32), 
 
 struct Writer<'a> {
     report: &'a Report,
-    extent: Extent,
+    choice: Choice<'a>,
     kept: &'a Kept,
     plain: Plain,
     source: Option<u32>,
@@ -122,13 +130,15 @@ struct Text<'a> {
 }
 
 impl<'a> Writer<'a> {
+    fn begin(&mut self, source: u32) {
+        self.end();
+        self.source = Some(source);
+        self.text.blocks = self.report.sources.get(source as usize).map_or(&[], |it| &it.blocks);
+    }
+
     fn line(&mut self, source: u32, number: u32, line: &str) {
-        if self.source != Some(source) {
-            self.end();
-            self.source = Some(source);
-            self.text.blocks = self.report.sources.get(source as usize).map_or(&[], |it| &it.blocks);
-        }
-        if self.extent == Extent::All {
+        let is_wanted = self.choice.wanted.has((source, number));
+        if self.choice.extent == Extent::All || (is_wanted && self.report.sources.get(source as usize).is_some_and(is_received)) {
             let place = (source, number);
             if self.block(number).is_some_and(|it| it.lines.0 == number) {
                 self.excerpt.moved.push((place, (self.name(), self.text.lines + 1)));
@@ -146,7 +156,14 @@ impl<'a> Writer<'a> {
         let line = line.trim_end();
         let begins_json = || line.starts_with(['{', '[']) || number == block.lines.0 && line.trim_start().starts_with(['{', '[']);
         match block.format.as_str() {
-            _ if self.extent == Extent::Quoted && self.kept.cites_any(source, block.lines) => self.text.push(line),
+            _ if self.choice.extent == Extent::Quoted
+                && !begins_json()
+                && !self.text.spread.is_open()
+                && self.kept.cites_any(source, block.lines) =>
+            {
+                self.text.push(line);
+            }
+            "log" if is_wanted => self.text.push(line),
             // An alert has several lines. Those that it does not need are dropped later, as free text.
             "log" if block.resource.as_deref() == Some(ALERTS) => self.text.push(line),
             // The count is written again below.
@@ -162,19 +179,22 @@ impl<'a> Writer<'a> {
                     self.text.push(&format!("… {lines} ordinary lines follow"));
                 }
             }
-            "objects" if line.len() > LONG_LINE_LEN && begins_json() || self.text.spread.is_open() => {
-                let Text { spread, needless, objects, written, lines, .. } = &mut self.text;
+            "objects" if begins_json() && line.contains('"') || self.text.spread.is_open() => {
+                let Text { spread, needless, written, lines, .. } = &mut self.text;
                 spread.push(line, &mut |line| {
                     if needless.keeps(line, false) {
-                        objects.push(&short(line), false, &mut |line| push(written, lines, line));
+                        push(written, lines, &short(line));
                     }
                 });
             }
             "objects" | "describe" => {
-                if self.text.needless.keeps(line, cited) || cited {
-                    let plain = self.plain.names(source, number);
-                    let Text { objects, written, lines, .. } = &mut self.text;
-                    objects.push(&short(line), plain, &mut |line| push(written, lines, line));
+                let Text { needless, objects, written, lines, .. } = &mut self.text;
+                match needless.keeps(line, cited) || cited {
+                    true if self.choice.has_pod_rows => {
+                        objects.push(&short(line), self.plain.names(source, number), &mut |line| push(written, lines, line));
+                    }
+                    true => push(written, lines, &short(line)),
+                    false => {}
                 }
             }
             // Constant advice of kubectl.
@@ -187,7 +207,8 @@ impl<'a> Writer<'a> {
     fn block(&mut self, number: u32) -> Option<&'a BlockReport> {
         while let Some((first, rest)) = self.text.blocks.split_first() {
             if number <= first.lines.1 {
-                let is_cited = self.source.is_some_and(|source| self.kept.cites(source, number));
+                let is_cited =
+                    self.source.is_some_and(|source| self.kept.cites(source, number) || self.choice.wanted.has((source, number)));
                 return Some(first).filter(|it| number >= it.lines.0 && (it.format != "unknown" || is_cited));
             }
             self.text.blocks = rest;
@@ -197,7 +218,7 @@ impl<'a> Writer<'a> {
 
     fn name(&self) -> String {
         let source = self.source.and_then(|at| self.report.sources.get(at as usize));
-        source.map(|it| it.name.strip_prefix(super::contents::PREFIX).unwrap_or(&it.name).to_owned()).unwrap_or_default()
+        source.map(|it| it.name.strip_prefix(PREFIX).unwrap_or(&it.name).to_owned()).unwrap_or_default()
     }
 
     fn end(&mut self) {
@@ -249,6 +270,11 @@ impl<'a> Text<'a> {
         }
         push(&mut self.written, &mut self.lines, line);
     }
+}
+
+/// Whether someone else has shared a source.
+pub(super) fn is_received(source: &SourceReport) -> bool {
+    source.name.starts_with(PREFIX)
 }
 
 pub(super) fn is_prompt(line: &str) -> bool {

@@ -1,15 +1,23 @@
-//! Names that identify a cluster, for [`Aliases`](crate::redact::aliases::Aliases), without those of known products.
+//! Names that identify a cluster, for [`Aliases`], without those of known products.
 
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::link::outgoing::commands::hosts_in;
+use crate::diagnose::finding::Finding;
+use crate::link::facts::field_type;
+use crate::link::quotes::Quote;
+use crate::link::redacted::commands::hosts_in;
 use crate::model::application::is_system_namespace;
 use crate::model::cluster::Cluster;
+use crate::model::graph::Address;
+use crate::model::identity::is_same_host;
+use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::products;
+use crate::model::spec::Node;
 use crate::parse::cell::is_name;
-use crate::redact::aliases::Names;
+use crate::redact::aliases::{Aliases, HideOptions, Names};
+use crate::report::Report;
 
 /// Registries that everyone uses.
 const PUBLIC: [&str; 14] = [
@@ -29,45 +37,129 @@ const PUBLIC: [&str; 14] = [
     "docker.elastic.co",
 ];
 
+/// The fields whose values are hosts.
+const HOST_FIELDS: [&str; 8] = ["host", "hosts", "hostname", "hostnames", "dnsNames", "externalName", "commonName", "ingress"];
+
+/// Deterministic pseudonyms for the names in some reports, and for the hosts in the quotes that are shared of them.
+pub fn aliases(reports: &[&Report], quotes: &[Quote], hide: HideOptions) -> Aliases {
+    if hide == HideOptions::default() {
+        return Aliases::default();
+    }
+    let mut names = Names::default();
+    for report in reports {
+        add_report(&mut names, report, quotes);
+    }
+    let mut aliases = Aliases::new(hide, names);
+    aliases.keep_keys(|name| field_type(name).is_some());
+    aliases
+}
+
+fn add_report(names: &mut Names, report: &Report, quotes: &[Quote]) {
+    for cluster in report.states() {
+        names.add_cluster(cluster);
+        for quote in quotes {
+            names.add_text(cluster, &quote.text);
+        }
+    }
+    for (_, diagnosis) in report.clusters() {
+        let nodes = diagnosis.findings.iter().flat_map(Finding::objects).filter(|id| id.kind == Kind::Node && !id.is_stand_in());
+        names.nodes.extend(nodes.map(|id| id.name.clone()));
+    }
+    let prompts: BTreeSet<&String> = report.states().flat_map(|state| &state.provenance.origins).flat_map(|origin| &origin.host).collect();
+    for host in prompts {
+        if !names.nodes.iter().any(|node| is_same_host(node, host)) {
+            names.nodes.push(host.clone());
+        }
+    }
+    let typed = report.sources.iter().flat_map(|source| &source.blocks).filter_map(|block| block.namespace.as_deref());
+    names.add_namespaces(typed.filter(|name| is_name(name)));
+}
+
 impl Names {
-    /// The names of a cluster.
-    pub fn of(cluster: &Cluster) -> Self {
-        let mut names = Self { nodes: node_names(cluster), hosts: requested_hosts(cluster), ..Self::default() };
-        let ids = cluster.pods.keys().chain(cluster.others.keys());
-        let mut last = "";
-        for id in ids {
-            let namespace = if id.kind == Kind::Namespace { Some(id.name.as_str()) } else { id.namespace.as_deref() };
-            if let Some(namespace) = namespace.filter(|it| *it != last) {
-                last = namespace;
-                if !known(namespace) {
-                    names.namespaces.push(namespace.to_owned());
-                }
-            }
+    fn add_cluster(&mut self, cluster: &Cluster) {
+        self.nodes.extend(node_names(cluster));
+        self.contexts
+            .extend(cluster.access.iter().filter(|(flag, _)| flag != "--kubeconfig").map(|(_, name)| name).chain(&cluster.name).cloned());
+        let ids = cluster.pods.keys().chain(cluster.others.keys()).chain(cluster.events.iter().flat_map(|event| &event.object));
+        self.add_namespaces(ids.filter_map(ObjectRef::home));
+        self.addresses.extend(cluster.pods.values().flat_map(|pod| &pod.ip).map(|ip| ip.value.clone()));
+        self.addresses.extend(cluster.nodes.values().flat_map(|node| &node.internal_ip).map(|ip| ip.value.clone()));
+        let images: BTreeSet<&str> = cluster
+            .pods
+            .values()
+            .flat_map(|pod| &pod.containers)
+            .flat_map(|container| &container.image)
+            .map(|image| image.value.as_str())
+            .collect();
+        for image in images {
+            self.add_image(image);
         }
-        for pod in cluster.pods.values() {
-            names.addresses.extend(pod.ip.iter().map(|it| it.value.clone()));
-            for image in pod.containers.iter().filter_map(|it| it.image.as_ref()) {
-                let host = image.value.split_once('/').map_or("", |(host, _)| host.split(':').next().unwrap_or_default());
-                if host.contains('.')
-                    && !is_address(host)
-                    && !PUBLIC.contains(&host)
-                    && names.registries.last().is_none_or(|last| last != host)
-                {
-                    names.registries.push(host.to_owned());
-                }
-            }
+        let called = cluster.endpoints.iter().map(|endpoint| endpoint.value.host.as_str()).chain(cluster.graph.external_hosts());
+        for host in called.filter(|host| *host != "localhost") {
+            if is_address(host) { &mut self.addresses } else { &mut self.hosts }.push(host.to_owned());
         }
-        names.addresses.extend(cluster.nodes.values().filter_map(|it| it.internal_ip.as_ref()).map(|it| it.value.clone()));
-        for endpoint in &cluster.endpoints {
-            let host = &endpoint.value.host;
-            if is_address(host) {
-                names.addresses.push(host.clone());
-            } else if host != "localhost" {
-                names.hosts.push(host.clone());
-            }
+        for host in cluster.provenance.origins.iter().flat_map(|origin| hosts_in(&origin.command)) {
+            self.add_host(cluster, &host);
         }
-        names.hosts.extend(cluster.graph.external_hosts().into_iter().map(str::to_owned));
-        names
+        for (path, seen) in cluster.others.values().flat_map(|object| object.fields.iter()) {
+            let key = path.rsplit('.').find(|key| key.parse::<usize>().is_err()).unwrap_or_default();
+            self.add_field(cluster, key, &seen.value);
+        }
+        for spec in cluster.graph.specs() {
+            self.add_fields(cluster, &spec.root, "");
+        }
+        for message in cluster.events.iter().map(|event| event.message.as_str()).collect::<BTreeSet<_>>() {
+            self.add_text(cluster, message);
+        }
+    }
+
+    fn add_namespaces<'a>(&mut self, names: impl Iterator<Item = &'a str>) {
+        self.namespaces.extend(names.collect::<BTreeSet<_>>().into_iter().filter(|name| !known(name)).map(str::to_owned));
+    }
+
+    /// `list` is the key of the list around an item.
+    fn add_fields(&mut self, cluster: &Cluster, field: &Node, list: &str) {
+        let key = if field.key.is_empty() || field.key.parse::<usize>().is_ok() { list } else { &field.key };
+        self.add_field(cluster, key, field.text().unwrap_or_default());
+        field.children().iter().for_each(|inner| self.add_fields(cluster, inner, key));
+    }
+
+    fn add_field(&mut self, cluster: &Cluster, key: &str, value: &str) {
+        if key.eq_ignore_ascii_case("image") || key.eq_ignore_ascii_case("images") {
+            value.split(',').for_each(|image| self.add_image(image));
+        } else if HOST_FIELDS.iter().any(|field| field.eq_ignore_ascii_case(key)) {
+            value.split([',', ' ']).for_each(|host| self.add_host(cluster, host.trim_matches(['[', ']', '"', '*', '.'])));
+        }
+    }
+
+    /// The images and the called hosts in a message or a value.
+    fn add_text(&mut self, cluster: &Cluster, text: &str) {
+        for (_, image) in text.match_indices("image ").filter_map(|(at, _)| text.get(at..)?.split_once(' ')) {
+            self.add_image(image.trim_start_matches(['\\', '"']).split([' ', '"']).next().unwrap_or_default());
+        }
+        for address in Address::all_in_message(text) {
+            self.add_host(cluster, address.host);
+        }
+    }
+
+    fn add_image(&mut self, image: &str) {
+        let host = image.split_once('/').map_or("", |(host, _)| host.split(':').next().unwrap_or_default());
+        if host.contains('.') && !is_address(host) && !PUBLIC.contains(&host) {
+            self.registries.push(host.to_owned());
+        }
+    }
+
+    /// Only a host outside the cluster. The name of a Service changes with its namespace.
+    fn add_host(&mut self, cluster: &Cluster, host: &str) {
+        let Some((_, domain)) = host.split_once('.') else { return };
+        let is_service = || domain == "default" || domain.split('.').any(|label| label == "svc") || cluster.namespaces().contains(domain);
+        if !is_address(host)
+            && !PUBLIC.iter().any(|public| host.ends_with(public))
+            && !self.hosts.iter().any(|known| known == host)
+            && !is_service()
+        {
+            self.hosts.push(host.to_owned());
+        }
     }
 }
 
@@ -88,23 +180,6 @@ fn node_names(cluster: &Cluster) -> Vec<String> {
     names.extend(cluster.logs.iter().filter(|fact| fact.is_of_node_service()).filter_map(|fact| fact.name.as_deref()));
     // Leave out placeholders for missing names.
     names.into_iter().filter(|name| is_name(name)).map(str::to_owned).collect()
-}
-
-/// The hosts outside the cluster that typed commands call.
-fn requested_hosts(cluster: &Cluster) -> Vec<String> {
-    let mut hosts = BTreeSet::new();
-    for origin in &cluster.provenance.origins {
-        hosts.extend(hosts_in(&origin.command));
-    }
-    if hosts.is_empty() {
-        return Vec::new();
-    }
-    let namespaces = cluster.namespaces();
-    let is_service = |host: &str| {
-        let domain = host.split_once('.').map_or("", |(_, domain)| domain);
-        domain == "default" || namespaces.contains(domain) || domain.split('.').any(|label| label == "svc")
-    };
-    hosts.into_iter().filter(|host| !is_address(host) && !is_service(host)).collect()
 }
 
 fn is_address(host: &str) -> bool {

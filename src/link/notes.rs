@@ -69,6 +69,32 @@ impl Notes {
         out
     }
 
+    /// With each name and each reason rewritten.
+    #[must_use]
+    pub(super) fn with_values(mut self, rewrite: &mut dyn FnMut(&str) -> String) -> Self {
+        let mut values: Vec<&mut String> = Vec::new();
+        for Dismissal { reason, subject, .. } in &mut self.dismissals {
+            values.push(reason);
+            *subject = subject.as_ref().map(|id| id.renamed(rewrite));
+        }
+        for Correction { source, told, .. } in &mut self.corrections {
+            values.extend(std::iter::once(source).chain(&mut told.namespace).chain(&mut told.cluster));
+        }
+        for value in values {
+            *value = rewrite(value);
+        }
+        self
+    }
+
+    /// Parses notes, with the names that the texts have in their payload.
+    pub(super) fn read_own(text: &str) -> Self {
+        let mut notes = Self::read(text, "");
+        for correction in &mut notes.corrections {
+            correction.source.remove(0);
+        }
+        notes
+    }
+
     /// Parses notes. `input` is the name of the input that holds the texts.
     pub fn read(text: &str, input: &str) -> Self {
         let mut lines = text.lines();

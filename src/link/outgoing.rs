@@ -1,95 +1,193 @@
-//! The one place that decides what may leave. Links, files, drills, lessons, pictures, Markdown, summaries and the answers to an
-//! assistant are all made from an [`Outgoing`]. `SECURITY.md` says what it removes.
+//! The one thing that may leave: facts, and the quotes that the sender reviews. Links, files, pictures, Markdown, summaries, lessons,
+//! drills and the answers to an assistant are all made from an [`Outgoing`].
 
-pub(crate) mod commands;
-mod needed_names;
-pub(crate) mod paste;
-mod reduction;
-mod requests;
+pub(crate) mod contents;
+mod link;
+mod review;
 
-use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
-use crate::link::excerpt::{Filter, Visit};
-use crate::link::outgoing::reduction::Reduction;
-use crate::redact::mask_text;
-use crate::redact::masks::Masks;
+use crate::diagnose::verdict::Verdict;
+use crate::ingest::link_format::Payload;
+use crate::ingest::link_format::named::Named;
+use crate::link::contents::draft_of;
+use crate::link::draft::Draft;
+use crate::link::excerpt::{Choice, Extent};
+use crate::link::notes::Notes;
+use crate::link::outgoing::contents::{Contents, Scope};
+use crate::link::quotes::Quote;
+use crate::link::redacted::Redacted;
+use crate::link::reduce::incidents::{Subject, fits_chat, reduce_to};
+use crate::link::reduce::quotes::{Wanted, without_needless};
+use crate::link::reduce::withheld::with_details_withheld;
+use crate::link::story::{self, Sentences};
+use crate::model::unjudged::UnjudgedKind;
+use crate::redact::aliases::Replacement;
 use crate::report::Report;
+use crate::report::excerpt::Totals;
 use crate::session::Session;
 
-/// A report and its text as they may be shared. Lines keep their numbers, and are reduced as they are read.
-pub struct Outgoing<'a> {
-    session: &'a Session,
-    original: &'a Report,
-    report: Cow<'a, Report>,
-    reduction: Reduction,
+/// A longer input is never the starting point as a whole, because the search could not remove what its answer does not need.
+const MAX_LINES_TRIED_WHOLE: u64 = 2_000;
+
+#[derive(Clone)]
+pub struct Outgoing {
+    draft: Rc<Draft>,
+    /// Every text in it that is no fact, and those that the sender has struck out. Empty for [`Scope::Everything`].
+    pub quotes: Vec<Quote>,
+    /// Whether the recipient gets another diagnosis or other numbers.
+    pub differs: bool,
+    /// A headline that has lost a private value, as the recipient will read it.
+    pub reduced_headline: Option<Phrase>,
+    /// The names that pseudonyms have replaced.
+    pub replaced: Vec<Replacement>,
+    /// Whether a link may hold less.
+    may_be_shortened: bool,
+    /// Whether it holds the rest of a small paste.
+    has_paste: bool,
+    totals: Totals,
 }
 
-impl<'a> Outgoing<'a> {
-    /// Titles and pictures shorten what they quote, so the diagnosis is made again from the reduced messages.
-    pub fn reduced(session: &'a Session, original: &'a Report) -> Self {
-        let reduction = Reduction::new(original, session.first);
-        let mut report = Cow::Borrowed(original);
-        if reduction.changes_commands() || report.states().any(|state| reduction.affects(state)) {
-            let own = report.to_mut();
-            for block in own.sources.iter_mut().flat_map(|source| &mut source.blocks) {
-                for command in block.command.iter_mut().chain(&mut block.whole) {
-                    *command = reduction.command(command).to_owned();
-                }
-            }
-            for cluster in own.others.iter_mut().map(|(cluster, _)| cluster).chain([&mut own.cluster]) {
-                cluster.rewrite(&|line, text| reduction.message(reduction.place(line), text));
-                cluster.rewrite_commands(&|command| reduction.command(command).to_owned());
-            }
-            session.judge(own);
+impl Outgoing {
+    /// `session` and `report` have the user's masks already.
+    pub fn new(session: &Session, report: &Report, contents: &Contents) -> Self {
+        let outgoing = Self::keeping(session, report, contents, &|_| Vec::new());
+        Self { may_be_shortened: matches!(contents.scope, Scope::Needed | Scope::Incidents), ..outgoing }
+    }
+
+    /// Like [`Self::new`], if the recipient's report must also give the same `sentences`, such as the questions of homework.
+    pub fn keeping(session: &Session, report: &Report, contents: &Contents, sentences: &Sentences<'_>) -> Self {
+        let (corrections, dismissals) = session.notes();
+        let notes = Notes { corrections, dismissals, cluster: report.shown, ..Notes::default() };
+        let lines = contents.wanted_lines(report, session.first);
+        let wanted = &Wanted { lines: &lines, merges_repeats: contents.scope == Scope::Drill };
+        let totals = Totals::of(report);
+        let outgoing = |draft| Self {
+            draft: Rc::new(draft),
+            quotes: Vec::new(),
+            differs: false,
+            reduced_headline: None,
+            replaced: Vec::new(),
+            may_be_shortened: false,
+            has_paste: contents.has_paste(report),
+            totals,
+        };
+        let choice = Choice { first: session.first, extent: Extent::All, wanted, has_pod_rows: false };
+        if contents.scope == Scope::Everything {
+            let whole = Redacted::whole(session, report);
+            return outgoing(draft_of(report, &notes, choice, |filter, visit| whole.walk(filter, visit)));
         }
-        Self { session, original, report, reduction }
-    }
-
-    /// Whole lines, apart from recognised secrets: for the user's own screen, for JSON, and where the user chooses to share everything.
-    pub fn whole(session: &'a Session, report: &'a Report) -> Self {
-        Self { session, original: report, report: Cow::Borrowed(report), reduction: Reduction::default() }
-    }
-
-    /// The sender's note as it may be shared. `session` has the masks already. The note is never kept whole, and needs no new diagnosis.
-    pub(crate) fn note(session: &Session, report: &Report, masks: &Masks, note: &str) -> String {
-        if note.is_empty() {
-            return String::new();
-        }
-        Reduction::note(report, &masks.apply(&session.mask_known_secrets(&mask_text(note).text)))
-    }
-
-    pub fn report(&self) -> &Report {
-        &self.report
-    }
-
-    /// The first headline that has lost a value, as the recipient will read it. `only` is the index of the one shared incident.
-    pub(crate) fn reduced_headline(&self, only: Option<usize>) -> Option<Phrase> {
-        let on_screen = &self.original.diagnosis.incidents;
-        let shared = self.report.diagnosis.incidents.iter().enumerate().filter(|(at, _)| only.is_none_or(|only| only == *at));
-        shared.map(|(_, incident)| &incident.headline).find(|headline| on_screen.iter().all(|own| own.headline != **headline)).cloned()
-    }
-
-    /// Like [`Session::line_text`].
-    pub fn line_text(&self, span: Span) -> (String, u32, String) {
-        let (source, _) = self.reduction.place(span);
-        self.session.quote(span, &|number, line| self.reduction.line((source, number), &line).into_owned())
-    }
-
-    /// Like [`Session::lines`].
-    pub fn lines(&self, source: u32, from: u32, to: u32) -> Vec<String> {
-        let index = source.saturating_sub(self.session.first);
-        let numbered = self.session.lines(source, from, to).into_iter().zip(from.max(1)..);
-        numbered.map(|(line, number)| self.reduction.line((index, number), &line).into_owned()).collect()
-    }
-
-    /// Like [`Session::walk`], for the lines that pass a filter. It sees them before they are reduced, because reducing a log is slow.
-    pub(crate) fn walk(&self, filter: &Filter<'_>, visit: &mut Visit<'_>) {
-        self.session.walk(&mut |source, number, line| {
-            if filter(source, number, line) {
-                visit(source, number, &self.reduction.line((source, number), line));
-            }
+        let redacted = Redacted::new(session, report);
+        let sender = redacted.report();
+        let own_sentences = sentences(sender);
+        let is_faithful = |excerpt: &Report| tells_story(excerpt, sender, None) && sentences(excerpt) == own_sentences;
+        let whole = faithful_excerpt(&redacted, &notes, choice, &is_faithful);
+        let incidents = contents.incidents(&sender.diagnosis);
+        let is_small = || sender.diagnosis.incidents.len() <= 1 && contents.namespace.is_none() && fits_chat(&whole.payload);
+        let part = incidents.as_deref().and_then(|incidents| {
+            let totals = (!is_small()).then_some(totals);
+            reduce_to(&Subject { report: sender, incidents, namespace: contents.namespace.as_deref(), totals }, &whole, wanted)
         });
+        let shared = incidents.filter(|_| part.is_some());
+        let draft = part.unwrap_or_else(|| {
+            let whole = with_details_withheld(&whole).unwrap_or(whole);
+            without_needless(&whole, wanted, sentences).unwrap_or(whole)
+        });
+        let draft = without_false_all_clear(draft, sender);
+        let own = &report.diagnosis.incidents;
+        let mut headlines = draft.report.diagnosis.incidents.iter().map(|incident| &incident.headline);
+        let reduced_headline = headlines.find(|headline| own.iter().all(|incident| incident.headline != **headline)).cloned();
+        let differs = !tells_story(&draft.report, sender, shared.as_deref()) || sentences(&draft.report) != own_sentences;
+        Self { quotes: review::quotes_of(&draft), differs, reduced_headline, ..outgoing(draft) }
     }
+
+    /// With its sources numbered after those of the first side of a comparison. Only its report and its lines may be used then.
+    #[must_use]
+    pub fn after(&self, first_side: &Self) -> Self {
+        let first = u32::try_from(first_side.report().sources.len()).unwrap_or(u32::MAX);
+        Self { draft: Rc::new(Draft::numbered_from(first, self.payload().clone(), self.draft.origins.clone())), ..self.clone() }
+    }
+
+    /// The texts, and the notes without a cover.
+    pub fn payload(&self) -> &Payload {
+        &self.draft.payload
+    }
+
+    /// The report that the recipient gets.
+    pub fn report(&self) -> &Report {
+        &self.draft.report
+    }
+
+    /// The session of that report.
+    pub fn session(&self) -> &Session {
+        &self.draft.session
+    }
+
+    /// Like [`Session::line_text`], with the name and the number that the line has for the sender.
+    pub fn line_text(&self, span: Span) -> (String, u32, String) {
+        self.draft.line_text(span)
+    }
+
+    /// The lines of a small paste, for an assistant. Empty for any other scope or input.
+    pub fn paste(&self) -> Vec<String> {
+        let lines = self.payload().texts.iter().flat_map(|named| named.text.lines()).zip(&self.draft.origins);
+        lines.filter(|_| self.has_paste).map(|(line, _)| line.to_owned()).collect()
+    }
+
+    /// The lines that come from one source of the sender, with their numbers there.
+    pub(super) fn lines_from(&self, source: u32) -> impl Iterator<Item = (u32, &str)> {
+        let lines = self.payload().texts.iter().flat_map(|named| named.text.lines()).zip(&self.draft.origins);
+        lines.filter(move |(_, (own, _))| *own == source).map(|(line, (_, number))| (*number, line))
+    }
+
+    /// The sources of the sender that have a line in it.
+    pub(super) fn sources(&self) -> BTreeSet<u32> {
+        self.draft.origins.iter().map(|(source, _)| *source).collect()
+    }
+}
+
+/// The smallest excerpt with all objects that tells the sender's story, or else has the same faults. If none does, the smallest of all.
+fn faithful_excerpt(redacted: &Redacted<'_>, notes: &Notes, choice: Choice<'_>, is_faithful: &dyn Fn(&Report) -> bool) -> Draft {
+    let sender = redacted.report();
+    let with = |extent| draft_of(sender, notes, Choice { extent, ..choice }, |filter, visit| redacted.walk(filter, visit));
+    let has_faults = |draft: &Draft| story::has_same_faults(&draft.report.diagnosis, &sender.diagnosis);
+    let is_short = sender.lines() <= MAX_LINES_TRIED_WHOLE;
+    let mut best = with(Extent::Used);
+    if best.payload.is_too_large() || is_faithful(&best.report) {
+        return best;
+    }
+    for larger in [Extent::Quoted].into_iter().chain(is_short.then_some(Extent::All)).map(with) {
+        if is_faithful(&larger.report) {
+            return larger;
+        }
+        if has_faults(&larger) && !has_faults(&best) {
+            best = larger;
+        }
+    }
+    best
+}
+
+/// Whether an excerpt has the sender's incidents with these indices, or all of them and no others.
+fn tells_story(excerpt: &Report, sender: &Report, incidents: Option<&[usize]>) -> bool {
+    let Some(indices) = incidents else {
+        return story::has_same_faults(&excerpt.diagnosis, &sender.diagnosis)
+            && story::of_incidents(excerpt) == story::of_incidents(sender);
+    };
+    let story_of = |report: &Report, incident| story::of_incident(&report.cluster, &report.diagnosis, incident);
+    let told: Vec<_> = excerpt.diagnosis.incidents.iter().map(|incident| story_of(excerpt, incident)).collect();
+    indices.iter().filter_map(|at| sender.diagnosis.incidents.get(*at)).all(|incident| told.contains(&story_of(sender, incident)))
+}
+
+/// What is left after a fault was masked, struck out or filtered must not look healthy.
+fn without_false_all_clear(draft: Draft, sender: &Report) -> Draft {
+    let is_healthy = |report: &Report| Verdict::from_diagnosis(&report.diagnosis) == Verdict::Healthy;
+    if is_healthy(sender) || !is_healthy(&draft.report) {
+        return draft;
+    }
+    let Draft { mut payload, origins, .. } = draft;
+    payload.texts.push(Named { name: "unjudged".to_owned(), text: UnjudgedKind::Text.remark() });
+    Draft::new(payload, origins)
 }

@@ -1,16 +1,23 @@
-//! Builds an excerpt from its evidence, and widens it in fixed steps until its report is acceptable.
+//! Removes from a text what its answer does not need: other objects, further fields, and quotes.
 //!
-//! Each step is verified by analysing the excerpt, so a rule that reads an unexpected field makes a link longer, but never wrong.
+//! Each removal is verified by analysing the rest, so a rule that reads an unexpected field makes a link longer, but never wrong.
 
+mod answer;
+mod details;
 pub(super) mod fields;
+pub(super) mod incidents;
+pub(super) mod objects;
 pub(super) mod outline;
+pub(super) mod quotes;
+mod shorten;
+pub(super) mod withheld;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::ingest::link_format::Payload;
-use crate::link::opened;
-use crate::link::reduce::outline::{Marks, Outline};
+use crate::link::draft::Draft;
+use crate::link::reduce::outline::{Edits, Marks, Outline};
 use crate::report::Report;
 
 /// How many lines one refinement may analyse in all.
@@ -18,125 +25,140 @@ const MAX_REFINED_LINES: usize = 400_000;
 
 /// Lines, numbered from 0 through all texts of a payload.
 pub(super) type Lines = Range<usize>;
-/// The lines that each step adds, the narrowest step first.
-pub(super) type Steps<Step> = BTreeMap<Step, Vec<Lines>>;
+/// The edits that each step makes, the narrowest step first.
+pub(super) type Steps<Step> = BTreeMap<Step, Vec<Edit>>;
 
-/// The lines of a payload that are shared. Its report is always acceptable.
+/// Removes some lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Edit {
+    pub lines: Lines,
+    /// The line that takes their place.
+    pub replacement: Option<String>,
+}
+
+impl Edit {
+    pub(super) const fn rewrite(lines: Lines, replacement: String) -> Self {
+        Self { lines, replacement: Some(replacement) }
+    }
+}
+
+impl From<Lines> for Edit {
+    fn from(lines: Lines) -> Self {
+        Self { lines, replacement: None }
+    }
+}
+
+/// The lines of a draft that are shared. Its report is always acceptable.
 pub(super) struct Selection<'a> {
     pub outline: &'a Outline<'a>,
     /// Lines that are never left out.
     pub cited: BTreeSet<usize>,
     pub marks: Marks,
     accepts: &'a dyn Fn(&Report) -> bool,
-    dropped: Vec<bool>,
+    edits: Edits,
+    /// The result of the last attempt that was accepted.
+    accepted: Option<Draft>,
 }
 
 impl<'a> Selection<'a> {
     pub(super) fn new(outline: &'a Outline<'a>, cited: BTreeSet<usize>, accepts: &'a dyn Fn(&Report) -> bool) -> Self {
-        Self { outline, cited, accepts, dropped: vec![false; outline.lines.len()], marks: Marks::default() }
+        Self { outline, cited, accepts, edits: Edits::new(outline.lines.len()), marks: Marks::default(), accepted: None }
     }
 
     pub(super) fn payload(&self) -> Payload {
-        self.outline.render(&self.dropped, &self.marks)
+        self.unverified_with(&[])
+    }
+
+    /// `None` if nothing could be removed.
+    pub(super) fn finish(self) -> Option<Draft> {
+        self.accepted
     }
 
     pub(super) fn is_kept(&self, lines: &Lines) -> bool {
-        self.dropped.get(lines.clone()).is_some_and(|lines| lines.contains(&false))
+        !self.edits.has_dropped(lines)
     }
 
     pub(super) fn is_cited(&self, lines: &Lines) -> bool {
         self.cited.range(lines.clone()).next().is_some()
     }
 
-    /// Starts without any of the steps, and adds one after the other until the report is acceptable. Steps that did not help are undone.
-    /// Returns the new report, if any step was left out.
-    #[cfg(feature = "internal")]
-    pub(super) fn widen<Step>(&mut self, steps: Steps<Step>) -> Option<Report> {
-        let steps: Vec<Vec<Lines>> = steps.into_values().collect();
-        let (mut added, mut report) = (0, None);
-        while added < steps.len() {
-            report = self.report_without(steps.iter().skip(added).flatten());
-            if report.is_some() {
-                break;
-            }
-            added += 1;
-        }
-        for step in steps.iter().take(added.saturating_sub(1)).rev() {
-            report = self.report_without(step.iter()).or(report);
-        }
-        report
+    /// A line after the edits so far.
+    fn line(&self, at: usize) -> &str {
+        self.outline.edited_line(at, &self.edits)
     }
 
-    /// Leaves out every step that the report does not need, the widest first. For steps that cannot make a report worse, this gives the
-    /// same lines as `widen` with fewer analyses.
-    pub(super) fn bisect<Step>(&mut self, steps: Steps<Step>) {
-        let steps: Vec<Vec<Lines>> = steps.into_values().collect();
+    /// Starts with all the steps, and undoes one after the other until the report is acceptable. Then makes those again that did no harm.
+    fn widen<Step>(&mut self, steps: Steps<Step>) {
+        let steps: Vec<Vec<Edit>> = steps.into_values().collect();
+        let mut undone = 0;
+        while undone < steps.len() && !self.try_edits(steps.iter().skip(undone).flatten()) {
+            undone += 1;
+        }
+        for step in steps.iter().take(undone.saturating_sub(1)).rev() {
+            self.try_edits(step.iter());
+        }
+    }
+
+    /// Makes every step that does no harm, the widest first. For steps that cannot make a report worse, this gives the same lines as
+    /// `widen` with fewer analyses.
+    fn bisect<Step>(&mut self, steps: Steps<Step>) {
+        let steps: Vec<Vec<Edit>> = steps.into_values().collect();
         self.bisect_among(&steps, false);
     }
 
-    /// Returns whether all of the steps were left out.
-    fn bisect_among(&mut self, steps: &[Vec<Lines>], is_one_needed: bool) -> bool {
-        if steps.is_empty() || (!is_one_needed && self.try_without(steps.iter().flatten())) {
+    /// Returns whether all of the steps were made.
+    fn bisect_among(&mut self, steps: &[Vec<Edit>], does_one_harm: bool) -> bool {
+        if steps.is_empty() || (!does_one_harm && self.try_edits(steps.iter().flatten())) {
             return true;
         }
         if steps.len() > 1 {
             let (narrow, wide) = steps.split_at(steps.len() / 2);
-            let are_wide_needless = self.bisect_among(wide, false);
-            self.bisect_among(narrow, are_wide_needless);
+            let are_wide_made = self.bisect_among(wide, false);
+            self.bisect_among(narrow, are_wide_made);
         }
         false
     }
 
-    /// Splits the steps that were needed by `part_of`, and keeps only the needed parts. Each attempt costs an analysis, so a long
-    /// excerpt gets only some. The attempts grow while they succeed, so that a long run of needless parts takes few.
-    pub(super) fn refine<Step, Part: Ord>(&mut self, steps: Steps<Step>, part_of: impl Fn(&Lines) -> Part) {
-        let kept_lines = self.dropped.iter().filter(|is_dropped| !**is_dropped).count();
+    /// Splits the edits that were not made by `part_of`, and makes the parts that do no harm. Each attempt costs an analysis, so a long
+    /// excerpt gets only some. The attempts grow while they succeed, so that a long run of harmless parts takes few.
+    fn refine<Part: Ord>(&mut self, edits: impl Iterator<Item = Edit>, part_of: impl Fn(&Lines) -> Part) {
         let mut parts = Steps::new();
-        for lines in steps.into_values().flatten().filter(|lines| self.is_kept(lines)) {
-            parts.entry(part_of(&lines)).or_default().push(lines);
+        for edit in edits.filter(|edit| !self.edits.has(edit)) {
+            parts.entry(part_of(&edit.lines)).or_default().push(edit);
         }
-        let parts: Vec<Vec<Lines>> = parts.into_values().collect();
-        let (mut untried, mut dropped_in_a_row) = (parts.as_slice(), 0);
-        for _ in 0..MAX_REFINED_LINES / kept_lines.max(1) {
+        let parts: Vec<Vec<Edit>> = parts.into_values().collect();
+        let (mut untried, mut made_in_a_row) = (parts.as_slice(), 0);
+        for _ in 0..MAX_REFINED_LINES / self.edits.kept_lines().max(1) {
             if untried.is_empty() {
                 return;
             }
-            let (tried, rest) = untried.split_at((dropped_in_a_row / 2).clamp(1, untried.len()));
-            // They may have gone with the field around them.
-            let is_dropped = !tried.iter().flatten().any(|lines| self.is_kept(lines)) || self.try_without(tried.iter().flatten());
-            dropped_in_a_row = if is_dropped { dropped_in_a_row + tried.len() } else { 0 };
-            if is_dropped || tried.len() == 1 {
+            let (tried, rest) = untried.split_at((made_in_a_row / 2).clamp(1, untried.len()));
+            let is_made = self.try_edits(tried.iter().flatten());
+            made_in_a_row = if is_made { made_in_a_row + tried.len() } else { 0 };
+            if is_made || tried.len() == 1 {
                 untried = rest;
             }
         }
     }
 
-    /// Whether the report is acceptable without these lines. If so, they stay out.
-    fn try_without<'l>(&mut self, left_out: impl Iterator<Item = &'l Lines>) -> bool {
-        self.report_without(left_out).is_some()
-    }
-
-    /// Like [`Self::try_without`], but returns the accepted report.
-    fn report_without<'l>(&mut self, left_out: impl Iterator<Item = &'l Lines>) -> Option<Report> {
-        let dropped = self.dropped_with(left_out);
-        let report = opened(&self.outline.render(&dropped, &self.marks));
-        if !(self.accepts)(&report) {
-            return None;
+    /// Whether the report is acceptable after these edits. If so, they are made.
+    fn try_edits<'e>(&mut self, new: impl Iterator<Item = &'e Edit>) -> bool {
+        let edits = self.edits.with(new);
+        // The lines may have gone with the field around them.
+        if edits == self.edits {
+            return true;
         }
-        self.dropped = dropped;
-        Some(report)
-    }
-
-    /// The payload without these lines, whether or not its report is acceptable.
-    pub(super) fn unverified_without(&self, left_out: &[Lines]) -> Payload {
-        self.outline.render(&self.dropped_with(left_out.iter()), &self.marks)
-    }
-
-    fn dropped_with<'l>(&self, left_out: impl Iterator<Item = &'l Lines>) -> Vec<bool> {
-        let mut dropped = self.dropped.clone();
-        for lines in left_out {
-            dropped.get_mut(lines.clone()).unwrap_or_default().fill(true);
+        let (payload, origins) = self.outline.render(&edits, &self.marks);
+        let draft = Draft::new(payload, origins);
+        let is_accepted = (self.accepts)(&draft.report);
+        if is_accepted {
+            (self.edits, self.accepted) = (edits, Some(draft));
         }
-        dropped
+        is_accepted
+    }
+
+    /// The payload after these edits, whether or not its report is acceptable.
+    fn unverified_with(&self, edits: &[Edit]) -> Payload {
+        self.outline.render(&self.edits.with(edits.iter()), &self.marks).0
     }
 }

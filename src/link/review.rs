@@ -8,10 +8,15 @@ pub fn review_text(payload: &Payload) -> String {
     let mut out = String::new();
     // The first line of the notes is the version.
     if let Some((_, notes)) = payload.notes.split_once('\n') {
-        out.push_str(&format!("==> notes <==\n{}\n\n", notes.trim_end()));
+        out.push_str(&format!("==> notes <==\n{}\n\n", readable(notes)));
     }
     for text in &payload.texts {
         out.push_str(&format!("==> {} <==\n{}\n", text.name, text.text));
     }
     out.trim_end().lines().flat_map(|line| [reveal_for_page(line), "\n".to_owned()]).collect()
+}
+
+/// The second side of a comparison is packed, and is reviewed on its own.
+fn readable(notes: &str) -> String {
+    notes.lines().filter(|line| !line.starts_with("compared\t")).collect::<Vec<_>>().join("\n")
 }

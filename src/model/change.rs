@@ -2,6 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Seen;
+use crate::base::strings::{LEFT_OUT, WITHHELD};
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
@@ -68,14 +69,14 @@ struct Changes<'a> {
 }
 
 impl Changes<'_> {
-    /// Records a field that both observations have, with different values.
+    /// Records a field that both observations have, with different values. A value that a share has left out is unknown.
     fn compare<T: PartialEq>(&mut self, field: &str, old: Option<&Seen<T>>, new: Option<&Seen<T>>, text: impl Fn(&T) -> String) {
         let (Some(old), Some(new)) = (old, new) else { return };
         if old.value == new.value {
             return;
         }
         let (from, to) = (Seen::new(text(&old.value), old.span), Seen::new(text(&new.value), new.span));
-        if from.value != to.value {
+        if from.value != to.value && !from.value.contains(LEFT_OUT) && !from.value.ends_with(WITHHELD) {
             self.found.push(Change { object: self.object.clone(), field: field.to_owned(), from, to });
         }
     }

@@ -23,8 +23,7 @@ pub(crate) struct Client {
 }
 
 impl Client {
-    /// `is_received` says that someone else has shared the text.
-    pub(super) fn new(cluster: &Cluster, is_received: bool) -> Self {
+    pub(super) fn new(cluster: &Cluster) -> Self {
         let origins = &cluster.provenance.origins;
         let silent: Vec<CommandLine> = cluster.provenance.cautions.empty_logs.iter().map(|command| CommandLine::parse(command)).collect();
         let commands = origins.iter().rev().map(|origin| &origin.typed).chain(&silent).filter(|typed| typed.is_kubectl());
@@ -56,8 +55,11 @@ impl Client {
                 None => Some("oc".to_owned()),
             };
         }
-        client.knows_cluster =
-            if cluster.names_context() { is_all_of_context(cluster) } else { !is_received && client.has_stayed(cluster) };
+        client.knows_cluster = if cluster.names_context() {
+            is_all_of_context(cluster)
+        } else {
+            !cluster.provenance.is_received && client.has_stayed(cluster)
+        };
         client
     }
 

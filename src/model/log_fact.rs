@@ -143,9 +143,14 @@ impl LogFact {
 
 /// The ids of the catalogue's entries for a message and for its cause. `logged` gives the program and the level.
 pub(crate) fn entries_of(message: &str, logged: Option<&LogFact>) -> Option<[&'static str; 2]> {
+    meaning_of(message, logged).map(|chain| [chain.outer.entry.id, chain.cause().entry.id])
+}
+
+/// Those entries with the values of their slots, and the address or file that the message is about.
+pub(crate) fn meaning_of(message: &str, logged: Option<&LogFact>) -> Option<chain::Chain> {
     let circumstances = logged.map(LogFact::circumstances).unwrap_or_default();
     let context = chain::Context { circumstances, speaker: None, is_application: false, holds: &|_| false, shows: &|_| None };
-    chain::read(message, context).map(|chain| [chain.outer.entry.id, chain.cause().entry.id])
+    chain::read(message, context)
 }
 
 /// The classes, modules and migrations that the catalogue's entries find in a message.

@@ -26,6 +26,10 @@ pub struct ObjectRef {
 }
 
 impl ObjectRef {
+    pub(crate) fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
+        Self { kind: self.kind.clone(), name: rename(&self.name), namespace: self.namespace.as_deref().map(rename) }
+    }
+
     /// The name with its namespace, if known: `shop/cart`.
     pub fn path(namespace: Option<&str>, name: &str) -> String {
         namespace.map_or_else(|| name.to_owned(), |namespace| format!("{namespace}/{name}"))

@@ -58,6 +58,19 @@ pub enum PartId {
 const ARROW: &str = "arrow";
 
 impl PartId {
+    /// The same part, if its objects have other names.
+    pub(crate) fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
+        let mut part = self.clone();
+        match &mut part {
+            Self::Node(name) | Self::Section { of: name, .. } | Self::Component { node: name, .. } | Self::Group { name, .. } => {
+                *name = rename(name);
+            }
+            Self::Pod(id) | Self::Moment { of: id, .. } => *id = id.renamed(rename),
+            Self::Kubectl | Self::Endpoint | Self::Quorum | Self::Product(_) | Self::NotShown => {}
+        }
+        part
+    }
+
     /// `node` is empty for a product that is not drawn on a node.
     pub(crate) fn component(product: &str, node: &str) -> Self {
         Self::Component { product: product.to_owned(), node: node.to_owned() }

@@ -50,6 +50,8 @@ pub struct Provenance {
     pub(crate) unjudged: Vec<Unjudged>,
     /// For each object that has failed again after a recovery, whether each output shows it as healthy, the oldest first.
     pub(crate) relapses: BTreeMap<ObjectRef, Vec<bool>>,
+    /// Whether someone else has shared a part of the text.
+    pub(crate) is_received: bool,
     /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
     pub(crate) intended: Option<Box<(Cluster, BTreeSet<ObjectRef>)>>,
     /// The first and last lines of the log facts whose pod is a guess.

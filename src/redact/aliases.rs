@@ -37,6 +37,8 @@ pub struct Names {
     pub registries: Vec<String>,
     /// IP addresses. The aliases of those listed here keep their order.
     pub addresses: Vec<String>,
+    /// The contexts and clusters of a kubeconfig.
+    pub contexts: Vec<String>,
 }
 
 /// What was replaced.
@@ -56,8 +58,6 @@ pub enum AliasKind {
     Workload,
 }
 
-impl AliasKind {}
-
 /// One replacement, as listed in the preview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replacement {
@@ -72,9 +72,9 @@ pub struct Replacement {
 }
 
 /// Generic names that identify nobody. Many also occur in kubectl's own output, where they must not be replaced.
-const COMMON: &str = " admin api app application apps argocd auth backend build cache ci cluster com config control-plane controlplane core data database db \
-    default demo dev development dns docker docker-desktop edge env events example frontend gateway image infra infrastructure ingress internal io \
-    jobs k3s k8s kind kind-control-plane kube kubernetes lab labels local localhost logging logs main management master metrics minikube monitor \
+const COMMON: &str = " admin aks api app application apps argocd auth backend build cache ci cluster com config control-plane controlplane core data database db \
+    default demo dev development dns docker docker-desktop edge eks env events example frontend gateway gke image infra infrastructure ingress internal io \
+    jobs k3s k8s kind kind-control-plane kube kubernetes kubernetes-admin lab labels local localhost logging logs main management master metrics minikube monitor \
     monitoring name namespace net network node nodes ops org platform pod pods prod production proxy public qa queue registry secret security \
     server service services shared spec stage staging state status storage svc system test testing tools type users volume web worker ";
 
@@ -88,6 +88,8 @@ pub struct Aliases {
     hide: HideOptions,
     /// The index in `all` of each name.
     names: BTreeMap<String, usize>,
+    /// The names that are also those of fields. As a key, they stay.
+    keys: Vec<String>,
     addresses: Addresses,
     all: Vec<Replacement>,
 }
@@ -102,6 +104,8 @@ impl Aliases {
         if hide.hosts {
             it.assign(names.nodes, AliasKind::Host, "node-", "");
             it.assign(names.hosts, AliasKind::Host, "host-", ".example");
+            let parts = names.contexts.iter().flat_map(|context| context.split(|c| !word(c)));
+            it.assign(parts.map(str::to_owned).collect(), AliasKind::Host, "context-", "");
         }
         if hide.namespaces {
             it.assign(names.namespaces, AliasKind::Namespace, "ns-", "");
@@ -114,6 +118,11 @@ impl Aliases {
             }
         }
         it
+    }
+
+    /// Keeps a name wherever it is the key of a field, as that of a namespace `message` would be.
+    pub fn keep_keys(&mut self, is_field: fn(&str) -> bool) {
+        self.keys = self.names.keys().filter(|name| is_field(name)).cloned().collect();
     }
 
     /// Numbers the names in sorted order, so that sorted lists stay sorted.
@@ -177,7 +186,7 @@ impl Aliases {
             if first == '\n' {
                 moved = 0;
                 out.push(first);
-            } else if now.len() < 2 {
+            } else if now.len() < 2 || self.is_key(now, later) {
                 out.push_str(now);
             } else {
                 self.word(now, later, &mut out);
@@ -186,6 +195,11 @@ impl Aliases {
             rest = later;
         }
         out
+    }
+
+    fn is_key(&self, word: &str, later: &str) -> bool {
+        let key = word.strip_suffix(':').or_else(|| later.starts_with("\":").then_some(word));
+        key.is_some_and(|key| self.keys.iter().any(|field| field == key))
     }
 
     /// What was replaced so far, the most frequent first.

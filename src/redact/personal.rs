@@ -17,6 +17,9 @@ const NUMBER_SHAPES: [[usize; 3]; 5] = [[4, 4, 4], [4, 6, 5], [3, 3, 4], [3, 4, 
 const PERSON_KEYS: [&str; 9] = ["user", "username", "userid", "login", "customer", "customerid", "phone", "dob", "cvv"];
 /// The words before a generated value that is a version, or names a part of the cluster.
 const ID_WORDS: [&str; 7] = ["sha256", "commit", "revision", "version", "sandbox", "container", "containerid"];
+/// The keys of a request's id.
+const REQUEST_KEYS: [&str; 9] =
+    ["traceid", "trace_id", "trace-id", "requestid", "request_id", "request-id", "request id", "correlationid", "correlation_id"];
 /// The words before the address of a called host.
 const CALL_WORDS: [&str; 9] = ["to", "at", "on", "host", "server", "tcp", "udp", "http", "https"];
 
@@ -35,6 +38,7 @@ pub(crate) fn private_values(text: &str) -> Vec<Range<usize>> {
             .strip_suffix('(')
             .is_some_and(|name| name.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '-').ends_with('_'));
         let is_id = is_uid
+            || ends_with_request_key(before)
             || word.contains("sha256")
             || ID_WORDS.iter().any(|id| ends_with_word(before.trim_end_matches([' ', ':', '=', '"']), id));
         if word.len() < MIN_PASSWORD_LEN || is_id || word.trim_start_matches('+').starts_with("0x") || is_host(word) || is_measure(word) {
@@ -45,6 +49,19 @@ pub(crate) fn private_values(text: &str) -> Vec<Range<usize>> {
         }
     }
     found
+}
+
+/// Whether a text ends with the key or the value of a request's id, which a colleague needs to find that request.
+pub(crate) fn is_request_id(text: &str) -> bool {
+    let text = text.trim_end_matches([',', '"', ']', ')']);
+    ends_with_request_key(text) || ends_with_request_key(text.trim_end_matches(|c: char| c.is_ascii_alphanumeric() || c == '-'))
+}
+
+fn ends_with_request_key(text: &str) -> bool {
+    let key = text.trim_end_matches([' ', ':', '=', '"']);
+    REQUEST_KEYS
+        .iter()
+        .any(|known| key.len().checked_sub(known.len()).and_then(|at| key.get(at..)).is_some_and(|end| end.eq_ignore_ascii_case(known)))
 }
 
 /// The row or the key that Postgres repeats in the details of an error.

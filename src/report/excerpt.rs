@@ -3,27 +3,31 @@
 //! Both are written as a filter after a command. Every release therefore opens an excerpt, and takes none of its lists for complete.
 
 use crate::base::i18n::{Phrase, thousands};
+use crate::model::cluster::Cluster;
 use crate::phrase;
 use crate::report::{BlockReport, Report, SourceReport};
 
 /// Ends the command of a cut list; `290 of 10048 lines` follows.
 pub(crate) const FILTER: &str = " | grep -f incidents # ";
 
-/// The size of the text behind the link for one incident.
+/// The size of the text behind an excerpt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Totals {
     pub lines: u64,
     pub pods: u64,
     pub nodes: u64,
+    /// 0 if the excerpt does not say.
+    pub incidents: u64,
 }
 
 impl Totals {
     /// The totals of a report, or those that it carries if it is an excerpt itself.
     pub(crate) fn of(report: &Report) -> Self {
         Self::carried_by(&report.sources).unwrap_or_else(|| Self {
-            lines: report.sources.iter().map(|it| u64::from(it.lines)).sum(),
+            lines: report.lines(),
             pods: report.cluster.pods.len() as u64,
             nodes: report.cluster.nodes.len() as u64,
+            incidents: report.diagnosis.incidents.len() as u64,
         })
     }
 
@@ -34,13 +38,17 @@ impl Totals {
     pub(crate) fn in_block(block: &BlockReport) -> Option<Self> {
         let number = |words: Option<&str>, unit: &str| words?.strip_suffix(unit)?.parse().ok();
         let mut parts = remark(block)?.strip_prefix("of ")?.split(", ");
-        Some(Self { lines: number(parts.next(), " lines")?, pods: number(parts.next(), " pods")?, nodes: number(parts.next(), " nodes")? })
+        let (lines, pods, nodes) = (number(parts.next(), " lines")?, number(parts.next(), " pods")?, number(parts.next(), " nodes")?);
+        Some(Self { lines, pods, nodes, incidents: number(parts.next(), " incidents").unwrap_or_default() })
     }
 
-    /// A command with an empty output that carries the totals.
-    pub(crate) fn to_text(self) -> String {
-        let Self { lines, pods, nodes } = self;
-        format!("$ kubectl get events{FILTER}of {lines} lines, {pods} pods, {nodes} nodes\nNo resources found\n")
+    /// A command with an empty output that carries the totals. It has the context of the other commands, so that it is of their cluster.
+    pub(crate) fn to_text(self, cluster: &Cluster) -> String {
+        let flags = cluster.access.iter().filter(|(flag, _)| flag != "--kubeconfig");
+        let context: String = flags.flat_map(|(flag, name)| [" ", flag, " ", name]).collect();
+        let Self { lines, pods, nodes, incidents } = self;
+        let several = if incidents > 1 { format!(", {incidents} incidents") } else { String::new() };
+        format!("$ kubectl get events{context}{FILTER}of {lines} lines, {pods} pods, {nodes} nodes{several}\nNo resources found\n")
     }
 
     pub(crate) fn notice(self) -> Phrase {
@@ -51,9 +59,14 @@ impl Totals {
                 phrase!(", {pods} ‹pod|pods› and {nodes} ‹node|nodes›", "、{pods} 个 Pod、{nodes} 个节点", pods = pods, nodes = nodes)
             }
         };
+        let incidents = match self.incidents {
+            0 | 1 => Phrase::default(),
+            n => phrase!(" It shows {n} incidents.", "其中有 {n} 起故障。", n = n),
+        };
         phrase!(
-            "This is an excerpt for one incident. The sender's text has {lines} lines{size}. Other objects and fields are left out.",
-            "这是单个故障的节选。发送方的文本共有 {lines} 行{size}。其他对象和字段已略去。",
+            "This is an excerpt. The sender's text has {lines} lines{size}.{incidents} Other objects and fields are left out.",
+            "这是节选。发送方的文本共有 {lines} 行{size}。{incidents}其他对象和字段已略去。",
+            incidents = incidents,
             lines = thousands(self.lines),
             size = size
         )

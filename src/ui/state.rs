@@ -18,6 +18,7 @@ mod walk;
 #[cfg(test)]
 pub(crate) mod tests;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::base::i18n::{Lang, Phrase};
@@ -77,6 +78,8 @@ pub struct AppState {
     pub hide: HideOptions,
     /// The sender's note for a share.
     pub note: String,
+    /// The keys of the quotes that the sender has struck out.
+    pub struck: BTreeSet<String>,
     /// The secrets found in each source.
     pub secrets: Rc<[Vec<Tally>]>,
     /// Number of secrets that the user has acknowledged.
@@ -189,7 +192,8 @@ pub enum Overlay {
     Gallery,
     /// Creates a drill from this cluster.
     Drill,
-    ShareFile,
+    /// The share dialog, for the text for an assistant.
+    Assistant,
 }
 
 /// A column that lists findings. A finding can appear in both.
@@ -243,6 +247,11 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::DismissRefusals => next.refused.clear(),
         Msg::Hide(hide) => next.hide = hide,
         Msg::Note(note) => next.note = note,
+        Msg::Strike(key) => {
+            if !next.struck.remove(&key) {
+                next.struck.insert(key);
+            }
+        }
         Msg::Secrets(run, secrets) if next.analysis.as_ref().is_some_and(|it| it.run == run) => next.secrets = secrets.into(),
         Msg::Secrets(..) => {}
         Msg::SecretsKnown(count) => next.secrets_known = count,

@@ -11,9 +11,9 @@ pub mod fault;
 pub mod fetch_details;
 pub mod handler;
 mod pictures;
+mod prepared;
 pub mod protocol;
 pub mod report_summary;
-#[cfg(feature = "internal")]
 pub mod sharing;
 pub mod state;
 pub mod storable;

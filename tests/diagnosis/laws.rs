@@ -12,6 +12,7 @@ mod more_objects;
 mod namesakes;
 mod newest_wins;
 mod no_clock;
+mod nothing_unseen;
 mod one_answer;
 mod one_more_pod;
 mod one_question;

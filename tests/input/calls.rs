@@ -2,8 +2,8 @@
 //!
 //! The objects of each case in `calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
 
+use crate::support::share;
 use porthole::internal::{Scope, calls};
-use porthole::link::notes::Notes;
 use porthole::redact::aliases::HideOptions;
 use porthole::{Report, Session};
 use serde_json::{Value, json};
@@ -23,7 +23,7 @@ fn link_text(text: &str, scope: Scope, hide: HideOptions) -> String {
     let mut session = Session::default();
     session.add("manifests", text.into());
     let report = session.analyze();
-    scope.link(&session, &report, &Notes::default(), hide).parcel.texts.into_iter().map(|it| it.text).collect()
+    share::hidden(&share::link(&session, &report, scope), &report, hide).payload().texts.iter().map(|it| it.text.as_str()).collect()
 }
 
 #[test]

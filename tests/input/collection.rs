@@ -1,10 +1,8 @@
 //! The text of a collection: what a refused or unfinished command proves, and the one-line scripts in the manual.
 
+use crate::support::share;
 use porthole::base::kind::Kind;
 use porthole::collect::script::Shell;
-use porthole::link::for_file;
-use porthole::link::notes::Notes;
-use porthole::redact::aliases::HideOptions;
 use porthole::report::stop_notices;
 use porthole::{Session, Verdict};
 
@@ -80,7 +78,7 @@ fn an_incomplete_text_is_never_healthy_even_after_it_is_shared() {
         }
         let report = session.analyze();
         let mut recipient = Session::default();
-        recipient.add("shared", for_file(&session, &report, &Notes::default(), HideOptions::default()).parcel.file());
+        recipient.add("shared", share::file(&session, &report).payload().file());
         for it in [report, recipient.analyze()] {
             assert_eq!(it.diagnosis.headline().verdict, expected, "{text}");
             assert_eq!(stop_notices(&it.sources).count(), usize::from(expected != Verdict::Healthy), "{text}");

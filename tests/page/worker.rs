@@ -90,7 +90,7 @@ fn an_invalid_request_is_an_error() {
 
 #[test]
 fn requests_that_need_a_report_fail_without_one() {
-    for request in [Request::Scene(LayoutRequest::default()), Request::Steps, Request::Report { as_json: false, lang: Lang::Zh }] {
+    for request in [Request::Scene(LayoutRequest::default()), Request::Steps, Request::Json { lang: Lang::Zh }] {
         assert_eq!(round_trip::<Request>(&request), request);
         assert_eq!(call(&mut Handler::default(), &request), Response::NoReport, "{request:?}");
     }

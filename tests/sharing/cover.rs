@@ -2,43 +2,46 @@
 
 use porthole::base::i18n::Lang;
 use porthole::base::span::Span;
+use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::letters;
+use porthole::internal::{Contents, Outgoing};
 use porthole::internal::{Cover, CoverDraft, with_headline};
+use porthole::link::names::aliases;
 use porthole::link::notes::Notes;
 use porthole::link::review::review_text;
-use porthole::link::{ShareInput, for_link};
 use porthole::redact::aliases::HideOptions;
 use porthole::redact::masks::Masks;
 
-use super::link::{opened, read};
+use super::link::read;
+use crate::support::share::opened;
 
 /// With one mask, and with pseudonyms for namespaces.
-fn shared(draft: &CoverDraft) -> ShareInput {
+fn shared(draft: &CoverDraft, includes_log: bool) -> Payload {
     let (session, _) = read(&vec![("paste".to_owned(), include_bytes!("cover.txt").to_vec())]);
     let mut masks = Masks::default();
     masks.add("leakcorp");
     let (mut session, _) = session.masked_copy(&masks);
     let (report, hide) = (session.analyze(), HideOptions { namespaces: true, ..HideOptions::default() });
-    let mut shared = for_link(&session, &report, &Notes::default(), hide);
-    draft.add_to(&mut shared.parcel, &session, &report, &masks, hide);
-    shared
+    let contents = Contents { around: draft.log.into_iter().filter(|_| includes_log).collect(), ..Contents::default() };
+    let mut aliases = aliases(&[&report], &[], hide);
+    draft.on(&Outgoing::new(&session, &report, &contents).with_aliases(&mut aliases), &session, &report, &masks, &mut aliases)
 }
 
-fn at_error(includes_log: bool) -> CoverDraft {
-    CoverDraft { incident: 1, log: Some(Span { line: 11, ..Span::default() }), includes_log, ..CoverDraft::default() }
+fn at_error() -> CoverDraft {
+    CoverDraft { incident: 1, log: Some(Span { line: 11, ..Span::default() }), ..CoverDraft::default() }
 }
 
 #[test]
 fn no_planted_secret_is_in_the_cover_or_the_headline() {
     let note = "leakcorp in wharf uses postgres://tally:Tr0ub4dor-x9@db/quay".to_owned();
-    let shared = shared(&CoverDraft { note, added: vec![0], ..at_error(true) });
-    let link = with_headline(&format!("#d={}&l=en", shared.parcel.link()), Lang::En);
+    let shared = shared(&CoverDraft { note, ..at_error() }, true);
+    let link = with_headline(&format!("#d={}&l=en", shared.link()), Lang::En);
     let headline = String::from_utf8(letters::read(link.split_once("&h=").unwrap().1)).unwrap();
-    let (cover, diagnosis) = (Cover::read(&shared.parcel.notes), opened(&shared).1.diagnosis);
-    assert!(cover.note.starts_with("masked1 in ns-2 uses") && cover.added.len() == 3, "{cover:?}");
+    let (cover, diagnosis) = (Cover::read(&shared.notes), opened(&shared).1.diagnosis);
+    assert!(cover.note.starts_with("masked1 in ns-2 uses"), "{cover:?}");
     assert_eq!(cover.incident_in(&diagnosis), Some(1));
     assert_eq!(headline, diagnosis.incidents[1].headline.en.replace('`', ""));
-    let leaving = review_text(&shared.parcel) + &headline;
+    let leaving = review_text(&shared) + &headline;
     for secret in ["leakcorp", "wharf", "harbour", "Tr0ub4dor"] {
         assert!(!leaving.contains(secret), "{secret} in {leaving}");
     }
@@ -47,7 +50,7 @@ fn no_planted_secret_is_in_the_cover_or_the_headline() {
 #[test]
 fn other_log_lines_leave_only_if_the_sender_includes_them() {
     for (includes_log, wanted) in [(false, &[2, 4][..]), (true, &[1, 2, 3, 4])] {
-        let log = Cover::read(&shared(&at_error(includes_log)).parcel.notes).log;
+        let log = Cover::read(&shared(&at_error(), includes_log).notes).log;
         assert_eq!(log.lines.iter().map(|(number, _)| *number).collect::<Vec<_>>(), wanted);
         assert_eq!((log.name.as_str(), log.open_line, log.last_line), ("tally-0", 4, 4));
     }
@@ -55,13 +58,13 @@ fn other_log_lines_leave_only_if_the_sender_includes_them() {
 
 #[test]
 fn a_note_cannot_add_another_line_to_the_notes() {
-    let notes = shared(&CoverDraft { note: "see\ncluster\t3".to_owned(), ..CoverDraft::default() }).parcel.notes;
+    let notes = shared(&CoverDraft { note: "see\ncluster\t3".to_owned(), ..CoverDraft::default() }, false).notes;
     assert_eq!((Notes::read(&notes, "").cluster, Cover::read(&notes).note.as_str()), (0, "see cluster 3"));
 }
 
 #[test]
 fn a_headline_never_makes_a_link_too_long_for_a_chat() {
-    let fragment = format!("#d={}&l=en", shared(&CoverDraft::default()).parcel.link());
+    let fragment = format!("#d={}&l=en", shared(&CoverDraft::default(), false).link());
     for (length, has_headline) in [(3_700, true), (4_000, false)] {
         assert_eq!(with_headline(&format!("{fragment:x>length$}"), Lang::En).contains("&h="), has_headline);
     }

@@ -1,5 +1,6 @@
 //! The summary for an incident channel: its lines, the impact, and which findings count as causes.
 
+use crate::support::share::{self, worker};
 use porthole::base::i18n::Lang;
 use porthole::diagnose::glance::{impact, next_steps};
 use porthole::redact::aliases::HideOptions;
@@ -20,34 +21,26 @@ const CRASHING: &str = "$ kubectl get pods -A\n\
     shop        shop-5d8f7c6b9-7x4kz   1/1     Running            0             40m\n\
     shop        shop-5d8f7c6b9-8x4kz   1/1     Running            0             40m\n";
 
-fn worker(text: &str) -> WorkerState {
-    let mut worker = WorkerState::default();
-    worker.add("paste", Box::new(text.as_bytes().to_vec()));
-    worker.analyze(AnalysisOptions::default());
-    worker
-}
-
 #[test]
 fn a_summary_has_a_line_for_each_known_fact() {
     let worker = worker(EVENTS);
-    let message = worker.summary(0, Lang::En, HideOptions::default(), "https://example.org/#d=1").unwrap();
+    let message = share::summary(&worker, 0, Lang::En, HideOptions::default());
     let mut lines: Vec<&str> = message.lines().collect();
     assert_eq!(lines.remove(1), "A container reads an environment variable from this key.");
-    assert_eq!(lines.len(), 6, "a name alone is no impact: {message}");
+    assert_eq!(lines.len(), 5, "a name alone is no impact: {message}");
     assert!(lines[0].starts_with("mailer: ") && lines[0].ends_with(" (certain)"), "{message}");
     assert!(lines[1].starts_with("Since: ") && lines[1].contains("6h"), "{message}");
     assert_eq!(lines[2], "Proof: `Error: couldn't find key password in Secret shop/smtp`");
     assert!(lines[3].starts_with("What to do: Add the key password"), "{message}");
     assert_eq!(lines[4], "Check the repair: `kubectl get pods -n shop`");
-    assert_eq!(lines[5], "https://example.org/#d=1");
-    let zh = worker.summary(0, Lang::Zh, HideOptions::default(), "").unwrap();
+    let zh = share::summary(&worker, 0, Lang::Zh, HideOptions::default());
     assert_eq!(zh.split('\n').count(), 6, "{zh}");
     assert!(zh.contains("处理建议："), "{zh}");
 }
 
 #[test]
 fn the_last_restart_is_not_the_start_of_the_incident() {
-    let message = worker(CRASHING).summary(0, Lang::En, HideOptions::default(), "").unwrap();
+    let message = share::summary(&worker(CRASHING), 0, Lang::En, HideOptions::default());
     assert!(!message.contains("Since:"), "{message}");
     assert!(message.contains("Next: `kubectl logs -n shop cart-5d8f7c6b9-2x4kz --previous"), "{message}");
 }
@@ -55,7 +48,7 @@ fn the_last_restart_is_not_the_start_of_the_incident() {
 #[test]
 fn the_summary_hides_namespaces_on_request() {
     let hide = HideOptions { namespaces: true, ..HideOptions::default() };
-    let message = worker(EVENTS).summary(0, Lang::En, hide, "link").unwrap();
+    let message = share::summary(&worker(EVENTS), 0, Lang::En, hide);
     assert!(!message.contains("shop/"), "{message}");
 }
 
@@ -63,7 +56,7 @@ fn the_summary_hides_namespaces_on_request() {
 fn without_an_incident_the_summary_is_the_verdict() {
     let message =
         worker("$ kubectl get nodes\nNAME   STATUS   ROLES           AGE   VERSION\ncp-1   Ready    control-plane   90d   v1.33.1\n");
-    let message = message.summary(0, Lang::En, HideOptions::default(), "link").unwrap();
+    let message = share::summary(&message, 0, Lang::En, HideOptions::default());
     assert!(message.starts_with("No fault found in this text"), "{message}");
 }
 
@@ -87,7 +80,7 @@ fn lost_node(files: &[&str]) -> String {
         worker.add(name, Box::new(read(name).into_bytes()));
     }
     worker.analyze(AnalysisOptions::default());
-    worker.summary(0, Lang::En, HideOptions::default(), "link").unwrap()
+    share::summary(&worker, 0, Lang::En, HideOptions::default())
 }
 
 #[test]
@@ -108,8 +101,8 @@ fn applications_are_listed_before_system_pods() {
 fn the_other_incidents_are_named() {
     let text = [CRASHING, "mail        smtp-7c5f9d8b6c-k2v9x  0/1     ImagePullBackOff   0             3h\n"].concat();
     for (shown, other) in [(0, 1), (1, 0)] {
-        let summary = |at| worker(&text).summary(at, Lang::En, HideOptions::default(), "link").unwrap();
-        let expected = format!("\nOther incident: {}\nlink", summary(other).split_once(" (cause not shown yet)").unwrap().0);
+        let summary = |at| share::summary(&worker(&text), at, Lang::En, HideOptions::default());
+        let expected = format!("\nOther incident: {}", summary(other).split_once(" (cause not shown yet)").unwrap().0);
         assert!(summary(shown).ends_with(&expected), "{}", summary(shown));
     }
 }

@@ -1,10 +1,9 @@
 //! Secrets without a name or a known format stay out of links, unless something shown depends on their line.
 
+use crate::support::share;
 use porthole::base::i18n::Lang;
 use porthole::internal::{ASSISTANT_SIZE, Scope, Source, assistant_text};
-use porthole::link::notes::Notes;
 use porthole::link::review::review_text;
-use porthole::redact::aliases::HideOptions;
 
 use super::link::read;
 
@@ -21,13 +20,12 @@ fn cases_that_leak(shared: impl Fn(&porthole::session::Session, &porthole::repor
 }
 
 fn in_link(scope: Scope) -> Vec<&'static str> {
-    cases_that_leak(|session, report| review_text(&scope.link(session, report, &Notes::default(), HideOptions::default()).parcel))
+    cases_that_leak(|session, report| review_text(share::link(session, report, scope).payload()))
 }
 
 #[test]
 fn a_link_leaves_out_free_text() {
-    let kept = ["an annotation in JSON on one line", "a header of a gateway route", "a label"];
-    assert_eq!(in_link(Scope::Needed), kept, "SECURITY.md lists what a link keeps");
+    assert_eq!(in_link(Scope::Needed), [""; 0]);
 }
 
 #[test]
@@ -38,7 +36,7 @@ fn everything_masked_keeps_it() {
 #[test]
 fn the_text_for_an_assistant_quotes_only_the_proof() {
     let leaking = cases_that_leak(|session, report| {
-        let outgoing = porthole::internal::Outgoing::reduced(session, report);
+        let outgoing = share::file(session, report);
         let quote = |span| outgoing.line_text(span).into();
         assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, &[], ASSISTANT_SIZE)
     });

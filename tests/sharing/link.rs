@@ -3,12 +3,15 @@
 use std::sync::Mutex;
 
 use crate::support::parallel;
+use crate::support::share;
+use porthole::internal::Outgoing;
+use porthole::internal::Scope;
 
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Finding;
+use porthole::link::COMFORTABLE;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
-use porthole::link::{COMFORTABLE, ShareInput, for_file, for_link};
 use porthole::model::object_ref::ObjectRef;
 use porthole::parse::correction::{CorrectedFields, Correction};
 use porthole::redact::aliases::HideOptions;
@@ -34,7 +37,7 @@ pub fn without_context(text: &str) -> String {
 fn a_received_change_is_never_bare() {
     let text = "$ kubectl get nodes\nNAME   STATUS                     ROLES    AGE   VERSION\nw-1    Ready,SchedulingDisabled   <none>   9d    v1.35.1\n";
     let (session, report) = read(&vec![("nodes.txt".to_owned(), text.into())]);
-    let (_, received) = opened(&for_file(&session, &report, &Notes::default(), HideOptions::default()));
+    let (_, received) = opened(&share::file(&session, &report));
     for (report, command) in [(&report, "kubectl uncordon w-1"), (&received, "kubectl --context CONTEXT uncordon w-1")] {
         assert!(format!("{:?}", report.diagnosis.findings).contains(command), "{command}");
     }
@@ -42,7 +45,7 @@ fn a_received_change_is_never_bare() {
 
 /// The findings and incidents as text, with their evidence lines if `quoted` is set.
 fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
-    let outgoing = porthole::internal::Outgoing::reduced(session, report);
+    let outgoing = porthole::internal::Redacted::new(session, report);
     let report = outgoing.report();
     let quotes = |it: &Finding| it.evidence.iter().map(|it| plain(&outgoing.line_text(it.span).2)).collect::<Vec<_>>();
     let quotes = |it: &Finding| if quoted { quotes(it) } else { Vec::new() };
@@ -54,14 +57,8 @@ fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
     findings.chain(report.diagnosis.incidents.iter().map(|it| without_context(&format!("{it:?}")))).collect()
 }
 
-pub fn opened(shared: &ShareInput) -> (Session, Report) {
-    let notes = Notes::read(&shared.parcel.notes, NAME);
-    let mut session = Session::default();
-    session.add(NAME, format!("https://porthole.test/#d={}", shared.parcel.link()).into_bytes());
-    session.correct(notes.corrections);
-    session.dismiss(notes.dismissals);
-    let report = session.analyze();
-    (session, report)
+pub fn opened(shared: &Outgoing) -> (Session, Report) {
+    share::opened(shared.payload())
 }
 
 pub fn read(inputs: &Inputs) -> (Session, Report) {
@@ -96,10 +93,10 @@ fn a_link_gives_the_same_report() {
     assert!(cases.len() > 300, "{}", cases.len());
     parallel::for_each(&cases, |(name, inputs)| {
         let (session, report) = read(inputs);
-        let shared = for_file(&session, &report, &Notes::default(), HideOptions::default());
+        let shared = share::file(&session, &report);
         let (again, same) = opened(&shared);
-        let further = for_file(&again, &same, &Notes::default(), HideOptions::default());
-        let size = |it: &ShareInput| it.parcel.texts.iter().map(|it| it.text.len()).sum::<usize>();
+        let further = share::file(&again, &same);
+        let size = |it: &Outgoing| it.payload().texts.iter().map(|it| it.text.len()).sum::<usize>();
         let (last, after_two) = opened(&further);
         if size(&further) > size(&shared) || describe(&last, &after_two, false) != describe(&again, &same, false) {
             changes.lock().unwrap().push(name);
@@ -242,8 +239,8 @@ fn a_link_for_three_hundred_pods_fits_a_chat_message() {
         "{pods} pods, {} incidents",
         report.diagnosis.incidents.len()
     );
-    let shared = for_link(&session, &report, &Notes::default(), HideOptions::default());
-    let link = shared.parcel.link();
+    let shared = share::link(&session, &report, Scope::Needed);
+    let link = shared.payload().link();
     assert!(link.len() <= COMFORTABLE, "{} characters", link.len());
     let (again, same) = opened(&shared);
     assert_eq!(describe(&again, &same, true), describe(&session, &report, true));
@@ -272,8 +269,8 @@ fn dismissals_and_corrections_are_shared() {
     session.dismiss(notes.dismissals.clone());
     let report = session.analyze();
     assert_eq!(report.diagnosis.dismissed.len(), 1, "{:?}", report.diagnosis.findings.iter().map(|it| &it.subject).collect::<Vec<_>>());
-    let shared = for_link(&session, &report, &notes, HideOptions::default());
-    let arrived = Notes::read(&shared.parcel.notes, NAME);
+    let shared = share::link(&session, &report, Scope::Needed);
+    let arrived = Notes::read(&shared.payload().notes, NAME);
     assert_eq!((arrived.version.as_str(), arrived.corrections.len()), (env!("CARGO_PKG_VERSION"), 1));
     let (again, same) = opened(&shared);
     assert_eq!(describe(&again, &same, true), describe(&session, &report, true));
@@ -283,7 +280,7 @@ fn dismissals_and_corrections_are_shared() {
 #[test]
 fn the_lesson_fits_a_qr_code() {
     let (session, report) = read(&crate::support::seed());
-    let link = for_link(&session, &report, &Notes::default(), HideOptions::default()).parcel.link();
+    let link = share::link(&session, &report, Scope::Needed).payload().link();
     // Leaves room for the page's address.
     assert!(link.len() <= 1_120, "{} characters", link.len());
 }
@@ -300,11 +297,8 @@ fn no_secret_is_shared() {
         }
         let bytes = std::fs::read(&path).expect("a text");
         let (session, report) = read(&vec![("paste".to_owned(), bytes)]);
-        for shared in [
-            for_file(&session, &report, &Notes::default(), HideOptions::default()),
-            for_link(&session, &report, &Notes::default(), HideOptions::default()),
-        ] {
-            for text in &shared.parcel.texts {
+        for shared in [share::file(&session, &report), share::link(&session, &report, Scope::Needed)] {
+            for text in &shared.payload().texts {
                 let leak = text.text.lines().find(|line| line.to_ascii_lowercase().contains(MARK));
                 assert_eq!(leak, None, "{}", path.display());
             }
@@ -317,8 +311,8 @@ fn hiding_names_does_not_change_the_findings() {
     let everything = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
     for (name, inputs) in [("the lesson", crate::support::seed()), ("three hundred pods", company())] {
         let (session, report) = read(&inputs);
-        let shared = for_link(&session, &report, &Notes::default(), everything);
-        let texts: String = shared.parcel.texts.iter().map(|it| it.text.as_str()).collect();
+        let shared = share::hidden(&share::link(&session, &report, Scope::Needed), &report, everything);
+        let texts: String = shared.payload().texts.iter().map(|it| it.text.as_str()).collect();
         for node in report.cluster.nodes.keys() {
             assert!(!texts.contains(node.as_str()), "{name}: {node}");
         }
@@ -344,8 +338,8 @@ fn hiding_hosts_replaces_those_in_variables() {
     let pod = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: redis:7\n    env:\n    \
         - name: CACHE_ADDR\n      value: redis.acme-corp.net:6379\n";
     let (session, report) = read(&vec![("pod.yaml".to_owned(), pod.as_bytes().to_vec())]);
-    let shared = for_file(&session, &report, &Notes::default(), HideOptions { hosts: true, ..HideOptions::default() });
-    let text = format!("{:?}", shared.parcel.texts);
+    let shared = share::hidden(&share::file(&session, &report), &report, HideOptions { hosts: true, ..HideOptions::default() });
+    let text = format!("{:?}", shared.payload().texts);
     assert!(text.contains("host-1.example:6379") && text.contains("image: redis:7") && !text.contains("acme-corp"), "{text}");
 }
 
@@ -361,7 +355,7 @@ fn a_link_says_what_was_checked_in_the_logs_that_it_leaves_out() {
         let (mut session, mut report) = read(&vec![("paste".to_owned(), format!("{pods}{log}").into_bytes())]);
         let headline = report.diagnosis.headline();
         for _ in 0..2 {
-            (session, report) = opened(&for_link(&session, &report, &Notes::default(), HideOptions::default()));
+            (session, report) = opened(&share::link(&session, &report, Scope::Needed));
             assert!(report.diagnosis.looked_at.en.ends_with(expected), "{}", report.diagnosis.looked_at.en);
             assert_eq!(report.diagnosis.headline(), headline);
         }

@@ -1,5 +1,6 @@
 //! The link for one incident gives the sender's answer, and fits into a chat message.
 
+use crate::support::share;
 use porthole::base::i18n::Lang;
 use porthole::base::kind::Kind;
 use porthole::explain::panel::explain;
@@ -10,9 +11,7 @@ use porthole::export::markdown::markdown;
 use porthole::internal::{Scope, is_incident_excerpt};
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
-use porthole::link::notes::Notes;
 use porthole::model::part::PartId;
-use porthole::redact::aliases::HideOptions;
 use porthole::report::Report;
 
 use super::link::{opened, read};
@@ -50,10 +49,10 @@ fn each_incident_reads_the_same_in_its_link() {
     for path in INPUTS {
         let (session, report) = read(&vec![(path.to_owned(), std::fs::read(path).unwrap())]);
         for at in 0..report.diagnosis.incidents.len() {
-            let shared = Scope::Incident(at).link(&session, &report, &Notes::default(), HideOptions::default());
+            let shared = share::link(&session, &report, Scope::Incident(at));
             let (_, received) = opened(&shared);
             assert_eq!(answer(&received, 0), answer(&report, at), "{path}");
-            assert!(shared.parcel.link().len() <= CHAT_LENGTH, "{path}: {}", shared.parcel.link().len());
+            assert!(shared.payload().link().len() <= CHAT_LENGTH, "{path}: {}", shared.payload().link().len());
             let true_counts = counts(&report);
             assert_eq!(counts(&received).into_iter().find(|it| !true_counts.contains(it)), None, "{path}");
             excerpts += usize::from(is_incident_excerpt(&received));
@@ -71,7 +70,7 @@ fn a_link_keeps_what_was_looked_up_or_compared() {
         for case in Cases::read(path).cases {
             let (session, report) = read(&vec![("paste".to_owned(), case.paste().as_bytes().to_vec())]);
             let Some(sent) = explanation(&report) else { continue };
-            let (_, received) = opened(&Scope::Incident(0).link(&session, &report, &Notes::default(), HideOptions::default()));
+            let (_, received) = opened(&share::link(&session, &report, Scope::Incident(0)));
             if explanation(&received).as_ref() != Some(&sent) {
                 wrong.push(format!("{}\n  sent: {sent}\n  received: {:?}\n", case.name, explanation(&received)));
             }
@@ -107,7 +106,7 @@ fn the_links_of_a_large_cluster_are_short_and_have_no_other_counts() {
     let at = report.diagnosis.incidents.iter().position(|it| it.headline.en.contains("shop/cart")).unwrap();
     let true_counts = counts(&report);
     for (scope, max_pods) in [(Scope::Incident(at), 10), (Scope::Needed, 700)] {
-        let shared = scope.link(&session, &report, &Notes::default(), HideOptions::default());
+        let shared = share::link(&session, &report, scope);
         let (_, received) = opened(&shared);
         assert!(received.cluster.pods.len() < max_pods, "{scope:?}");
         assert_eq!(counts(&received).into_iter().find(|it| !true_counts.contains(it)), None, "{scope:?}");
@@ -119,7 +118,7 @@ fn a_count_of_all_pods_does_not_keep_them_in_the_link() {
     let (session, report) = read(&vec![("cluster.txt".to_owned(), large_cluster().into_bytes())]);
     let counts_all = |at: &usize| answer(&report, *at).iter().any(|sentence| sentence.contains("of the 1202 listed pods"));
     let at = (0..report.diagnosis.incidents.len()).find(counts_all).unwrap();
-    let (_, received) = opened(&Scope::Incident(at).link(&session, &report, &Notes::default(), HideOptions::default()));
+    let (_, received) = opened(&share::link(&session, &report, Scope::Incident(at)));
     assert_eq!(answer(&received, 0), answer(&report, at));
     assert!(received.cluster.pods.len() < 1_000, "{}", received.cluster.pods.len());
 }
@@ -133,7 +132,7 @@ fn other_faults_stay_out_if_no_other_namespace_has_pods() {
         text += &format!("export{n:02}   Failed   0/1           20m        20m\n");
     }
     let (session, report) = read(&vec![("paste".to_owned(), text.into_bytes())]);
-    let (_, received) = opened(&Scope::Incident(0).link(&session, &report, &Notes::default(), HideOptions::default()));
+    let (_, received) = opened(&share::link(&session, &report, Scope::Incident(0)));
     assert_eq!(answer(&received, 0), answer(&report, 0));
     assert_eq!(received.cluster.others.len(), 1);
     let left_out = PartId::Pod(report.cluster.others.keys().next_back().unwrap().clone());
@@ -172,7 +171,7 @@ fn a_dump_loses_whole_namespaces_and_its_other_lists_stay_complete() {
     let others: Vec<String> = (1..600_u64).map(|n| format!("team{:x}", n.wrapping_mul(0x9e37_79b9_7f4a_7c15))).collect();
     let namespaces: Vec<&str> = others.iter().map(String::as_str).chain(["kube-system"]).collect();
     let (session, report) = read(&vec![("dump.txt".to_owned(), dump(&namespaces).into_bytes())]);
-    let (_, received) = opened(&Scope::Incident(0).link(&session, &report, &Notes::default(), HideOptions::default()));
+    let (_, received) = opened(&share::link(&session, &report, Scope::Incident(0)));
     assert_eq!(answer(&received, 0), answer(&report, 0));
     assert!(received.cluster.pods.len() <= 4, "{}", received.cluster.pods.len());
     assert!(received.cluster.scope.covering(&Kind::Pod, Some("kube-system")).is_some());
@@ -182,9 +181,9 @@ fn a_dump_loses_whole_namespaces_and_its_other_lists_stay_complete() {
 /// The text in the link for the first incident, which must read as it does for the sender.
 fn shared_text(name: &str) -> String {
     let (session, report) = read(&vec![("paste".to_owned(), std::fs::read(format!("tests/sharing/links/{name}.txt")).unwrap())]);
-    let shared = Scope::Incident(0).link(&session, &report, &Notes::default(), HideOptions::default());
+    let shared = share::link(&session, &report, Scope::Incident(0));
     assert_eq!(answer(&opened(&shared).1, 0), answer(&report, 0));
-    shared.parcel.texts.iter().map(|named| named.text.as_str()).collect()
+    shared.payload().texts.iter().map(|named| named.text.as_str()).collect()
 }
 
 #[test]
@@ -204,8 +203,8 @@ fn a_resolved_incident_has_a_short_link_with_its_cause_its_proof_and_its_times()
     for name in ["missing-key", "read-only-root"] {
         let parts = ["fault", "repaired"].map(|part| format!("lab/recordings/{name}.{part}.txt.gz"));
         let (session, report) = read(&parts.map(|path| (path.clone(), std::fs::read(path).unwrap())).to_vec());
-        let shared = Scope::usual(&report.diagnosis).link(&session, &report, &Notes::default(), HideOptions::default());
-        assert!(shared.parcel.link().len() <= CHAT_LENGTH, "{name}: {}", shared.parcel.link().len());
+        let shared = share::link(&session, &report, Scope::of_link(&report));
+        assert!(shared.payload().link().len() <= CHAT_LENGTH, "{name}: {}", shared.payload().link().len());
         let story = |report: &Report| {
             let (blocks, _) = summary(report, Lang::En, &|_| Line::from((String::new(), 1, String::new())));
             let text = markdown(&blocks, Lang::En);

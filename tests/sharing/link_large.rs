@@ -1,12 +1,11 @@
 //! If a cluster is too large for a link, the link carries only its incidents.
 
+use crate::support::share;
 use porthole::base::i18n::Phrase;
 use porthole::base::kind::Kind;
-use porthole::link::excerpt::Detail;
-use porthole::link::excerpt::cut::cut_lines;
-use porthole::link::notes::Notes;
-use porthole::link::{COMFORTABLE, for_link};
-use porthole::redact::aliases::HideOptions;
+use porthole::internal::Scope;
+use porthole::internal::{cut_lines, is_incident_excerpt};
+use porthole::link::COMFORTABLE;
 use porthole::report::Report;
 use porthole::session::Session;
 
@@ -55,9 +54,9 @@ fn large(whole: bool) -> Inputs {
 #[test]
 fn a_link_for_a_large_cluster_carries_its_incidents() {
     let (session, report) = read(&large(true));
-    let shared = for_link(&session, &report, &Notes::default(), HideOptions::default());
-    assert_eq!(shared.detail, Detail::Incidents);
-    let length = shared.parcel.link().len();
+    let shared = share::link(&session, &report, Scope::Needed);
+    assert!(is_incident_excerpt(shared.report()));
+    let length = shared.payload().link().len();
     assert!(length <= COMFORTABLE, "{length} characters");
     let (again, same) = opened(&shared);
     let quoted = |session: &Session, report: &Report| {
@@ -66,13 +65,13 @@ fn a_link_for_a_large_cluster_carries_its_incidents() {
     };
     assert_eq!(quoted(&again, &same), quoted(&session, &report));
     assert_eq!(headlines(&same), headlines(&report));
-    let (kept, all) = cut_lines(&same.sources).expect("the reader is told that lines were left out");
+    let (kept, all) = cut_lines(&same).expect("the reader is told that lines were left out");
     assert!(kept < 1_000 && all == 8_013, "{kept} of {all}");
     // Omitted pods must not count as missing.
     assert!(!same.cluster.scope.covers_all(&Kind::Pod));
     // The notice survives being shared again.
-    let further = for_link(&again, &same, &Notes::default(), HideOptions::default());
-    assert_eq!(cut_lines(&opened(&further).1.sources), Some((kept, all)));
+    let further = share::link(&again, &same, Scope::Needed);
+    assert_eq!(cut_lines(&opened(&further).1), Some((kept, all)));
 }
 
 /// More outputs of the same cluster: the description of every node, and the Services.
@@ -107,9 +106,9 @@ fn outputs_unrelated_to_the_incidents_do_not_make_the_link_too_long() {
     let mut inputs = large(true);
     inputs.extend(more_of_the_large());
     let (session, report) = read(&inputs);
-    let shared = for_link(&session, &report, &Notes::default(), HideOptions::default());
-    assert_eq!(shared.detail, Detail::Incidents);
-    let length = shared.parcel.link().len();
+    let shared = share::link(&session, &report, Scope::Needed);
+    assert!(is_incident_excerpt(shared.report()));
+    let length = shared.payload().link().len();
     assert!(length <= COMFORTABLE, "{length} characters");
     let same = opened(&shared).1;
     assert_eq!(headlines(&same), headlines(&report));
@@ -121,7 +120,7 @@ fn a_missing_member_is_still_missing_in_the_link() {
     let (session, report) = read(&large(false));
     let missing = |it: &Report| it.diagnosis.findings.iter().any(|it| it.rule == "etcd-member-missing");
     assert!(missing(&report));
-    let shared = for_link(&session, &report, &Notes::default(), HideOptions::default());
-    assert_eq!(shared.detail, Detail::Incidents);
+    let shared = share::link(&session, &report, Scope::Needed);
+    assert!(is_incident_excerpt(shared.report()));
     assert!(missing(&opened(&shared).1));
 }

@@ -1,17 +1,18 @@
 //! A link keeps the class, module, migration or route that a fault is about, and no private value in the same place.
 
+use crate::support::share::{self, HIDE_ALL};
+use porthole::ingest::link_format::Payload;
+use porthole::internal::Outgoing;
 use porthole::internal::{CoverDraft, Scope};
-use porthole::link::ShareInput;
-use porthole::link::notes::Notes;
+use porthole::link::names::aliases;
 use porthole::link::review::review_text;
 use porthole::redact::aliases::HideOptions;
 use porthole::redact::masks::Masks;
 
-use super::link::{opened, read};
+use super::link::read;
 
 /// Lines of logs. A link must keep what is between `‹` and `›`, and lose what is between `«` and `»`.
 const LINES: &str = include_str!("masks/needed-values.txt");
-const HIDE_ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
 const MISSING_CLASS: &str = "java.lang.NoClassDefFoundError: com/example/S3AsyncClient";
 
 /// The log of a crashing pod, or of a ready one whose requests fail.
@@ -24,7 +25,7 @@ fn paste(line: &str) -> String {
     )
 }
 
-fn link(text: &str, scope: Scope, mask: &str, hide: HideOptions, note: &str) -> ShareInput {
+fn link(text: &str, scope: Scope, mask: &str, hide: HideOptions, note: &str) -> Shared {
     let (mut session, mut report) = read(&vec![("paste".to_owned(), text.as_bytes().to_vec())]);
     let mut masks = Masks::default();
     masks.add(mask);
@@ -32,12 +33,18 @@ fn link(text: &str, scope: Scope, mask: &str, hide: HideOptions, note: &str) -> 
         session = session.masked_copy(&masks).0;
         report = session.analyze();
     }
-    let mut shared = scope.link(&session, &report, &Notes::default(), hide);
-    CoverDraft { note: note.to_owned(), ..CoverDraft::default() }.add_to(&mut shared.parcel, &session, &report, &masks, hide);
-    shared
+    let mut aliases = aliases(&[&report], &[], hide);
+    let outgoing = share::link(&session, &report, scope).with_aliases(&mut aliases);
+    let parcel = CoverDraft { note: note.to_owned(), ..CoverDraft::default() }.on(&outgoing, &session, &report, &masks, &mut aliases);
+    Shared { outgoing, parcel }
 }
 
-fn plain_link(text: &str, scope: Scope) -> ShareInput {
+struct Shared {
+    outgoing: Outgoing,
+    parcel: Payload,
+}
+
+fn plain_link(text: &str, scope: Scope) -> Shared {
     link(text, scope, "", HideOptions::default(), "")
 }
 
@@ -61,7 +68,7 @@ fn a_link_keeps_needed_values_and_no_private_ones() {
     let mut all = Vec::new();
     for line in LINES.lines() {
         let shared = plain_link(&paste(&unmarked(line)), Scope::Needed);
-        assert!(!shared.differs, "{line}");
+        assert!(!shared.outgoing.differs, "{line}");
         all.extend(mistakes(line, &review_text(&shared.parcel)));
     }
     assert!(all.is_empty(), "{all:#?}");
@@ -114,9 +121,9 @@ fn the_sender_is_told_of_a_headline_that_loses_a_value() {
     let losing = paste("Error: Cannot find module './cards/4111111111111111'");
     for scope in [Scope::Needed, Scope::Incident(0)] {
         let shared = plain_link(&losing, scope);
-        assert_eq!(shared.handover().reduced_headline.as_ref(), Some(&opened(&shared).1.diagnosis.incidents[0].headline));
-        assert!(shared.reduced_headline.unwrap().en.ends_with("./cards/<redacted>"));
-        assert_eq!(plain_link(&paste(MISSING_CLASS), scope).reduced_headline, None);
+        assert_eq!(shared.outgoing.reduced_headline.as_ref(), Some(&share::opened(&shared.parcel).1.diagnosis.incidents[0].headline));
+        assert!(shared.outgoing.reduced_headline.unwrap().en.ends_with("./cards/<redacted>"));
+        assert_eq!(plain_link(&paste(MISSING_CLASS), scope).outgoing.reduced_headline, None);
     }
-    assert_eq!(plain_link(&losing, Scope::Everything).reduced_headline, None);
+    assert_eq!(plain_link(&losing, Scope::Everything).outgoing.reduced_headline, None);
 }

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use crate::support::share;
 use porthole::base::i18n::Lang;
 use porthole::base::kind::Kind;
 use porthole::diagnose::dismissal::Dismissal;
@@ -15,16 +16,18 @@ use porthole::ingest::link_format::Payload;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::table::RowsRequest;
+use porthole::link::names::aliases;
 use porthole::redact;
-use porthole::redact::aliases::{Aliases, HideOptions, Names};
+use porthole::redact::aliases::HideOptions;
 use porthole::redact::masks::Masks;
+use porthole::report::Report;
 use porthole::session::Session;
 use porthole::teach::drill::Drill;
 use porthole::ui::route::part_word;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::protocol::encode;
-use porthole::ui::worker::sharing::{Sharing, SharingRequest};
+use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
 
 /// Files of a folder below `tests/`, in order.
@@ -46,26 +49,21 @@ fn leak(way: &str, out: &[u8]) -> Option<String> {
 }
 
 fn review(worker: &WorkerState) -> String {
-    match worker.answer_sharing(&SharingRequest::FileText(Sharing::default())) {
-        Some(Response::Text(text)) => text,
-        other => panic!("{other:?}"),
-    }
+    share::form(worker, &Sharing::default(), TextForm::Plain, Lang::En)
 }
 
 /// Everything that the page shares, unpacked.
 fn shared(worker: &WorkerState) -> Vec<(&'static str, String)> {
-    let hide = HideOptions::default();
-    let unpacked = |request| match worker.answer_sharing(&request) {
-        Some(Response::Handover(handover)) => format!("{:?}", Payload::of_link(&handover.payload).unwrap()),
-        other => panic!("{other:?}"),
-    };
-    let (link, file) = (unpacked(SharingRequest::Link(Sharing::default())), unpacked(SharingRequest::File(Sharing::default())));
-    let drill = format!("{:?}", Drill::of_link(&worker.make_drill("").unwrap().payload).unwrap());
+    let text = |form, lang| share::form(worker, &Sharing::default(), form, lang);
+    let unpacked = |link: &str| format!("{:?}", Payload::of_link(link).unwrap());
+    let (link, file) = (unpacked(&share::review(worker, &Sharing::default()).link), unpacked(&text(TextForm::File, Lang::En)));
+    let Some(Response::MadeDrill(made)) = worker.answer_sharing(&SharingRequest::Drill(DrillOrder::default())) else { panic!() };
+    let drill = format!("{:?}", Drill::of_link(&made.payload).unwrap());
     let mut all = vec![("link", link), ("file", file), ("review", review(worker)), ("drill", drill)];
     for lang in Lang::ALL {
-        all.push(("JSON", worker.report(true, lang).unwrap()));
-        all.push(("Markdown", worker.report(false, lang).unwrap()));
-        all.push(("summary", worker.summary(0, lang, hide, "").unwrap()));
+        all.push(("JSON", worker.json(lang).unwrap()));
+        all.push(("Markdown", text(TextForm::Markdown, lang)));
+        all.push(("summary", text(TextForm::Summary, lang)));
     }
     all
 }
@@ -165,10 +163,10 @@ fn masking_does_not_change_the_findings() {
 /// Names and bytes.
 type Inputs = Vec<(String, Vec<u8>)>;
 
-/// Analyses the inputs together, and returns the findings as lines and the names in the cluster.
-fn findings_and_names(inputs: &[(String, Vec<u8>)]) -> (Vec<String>, Names) {
+/// Analyses the inputs together, and returns the findings as lines and the report.
+fn findings_and_report(inputs: &[(String, Vec<u8>)]) -> (Vec<String>, Report) {
     let report = crate::support::session(inputs).analyze();
-    (report.diagnosis.findings.iter().map(crate::support::line).collect(), Names::of(&report.cluster))
+    (report.diagnosis.findings.iter().map(crate::support::line).collect(), report)
 }
 
 #[test]
@@ -185,12 +183,12 @@ fn aliases_do_not_change_the_findings() {
     let (mut differ, mut replaced) = (Vec::new(), 0);
     // Aliases apply to decoded text, so skip archives and UTF-16.
     for (name, inputs) in cases.into_iter().filter(|(_, inputs)| inputs.iter().all(|(_, bytes)| !bytes.contains(&0))) {
-        let (before, names) = findings_and_names(&inputs);
-        let mut aliases = Aliases::new(hide, names);
+        let (before, report) = findings_and_report(&inputs);
+        let mut aliases = aliases(&[&report], &[], hide);
         let hidden: Inputs =
             inputs.iter().map(|(name, bytes)| (name.clone(), aliases.text(&String::from_utf8_lossy(bytes)).into_bytes())).collect();
         replaced += aliases.replaced().len();
-        let mut after = findings_and_names(&hidden).0;
+        let mut after = findings_and_report(&hidden).0;
         let mut expected: Vec<String> = before.iter().map(|it| aliases.text(it)).collect();
         after.sort();
         expected.sort();

@@ -8,6 +8,7 @@ pub mod program;
 pub mod prose;
 pub mod rule_inputs;
 pub mod seed;
+pub mod share;
 pub mod source;
 pub mod wording;
 

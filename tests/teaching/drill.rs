@@ -7,11 +7,12 @@ use std::path::{Path, PathBuf};
 use porthole::diagnose::rules::RULES;
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;
+use porthole::internal::{Outgoing, Scope};
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::answer::Answer;
 use porthole::teach::drill::exercise::{Exercise, Judgement, OTHERS};
 use porthole::teach::drill::kubectl::Kubectl;
-use porthole::teach::drill::make::make;
+use porthole::teach::drill::make::{make, shared_drill};
 use porthole::teach::drill::player::Player;
 use porthole::teach::drill::sheet::Sheet;
 
@@ -87,7 +88,7 @@ fn every_cluster_becomes_a_drill_that_its_own_commands_solve() {
     parallel::for_each(clusters(), |(name, files)| {
         let mut session = crate::support::session(&files);
         let report = session.analyze();
-        let drill = make(&session, &report, true);
+        let drill = shared_drill(&Outgoing::new(&session, &report, &Scope::Drill.into()), &report).0;
         for node in report.cluster.nodes.keys().filter(|it| it.len() > 6) {
             assert!(drill.texts.iter().all(|it| !it.text.contains(node.as_str())), "{name}: {node}");
         }
@@ -205,7 +206,7 @@ fn workload_names_are_masked_in_pod_names_and_for_workloads_without_pods() {
         deployment.apps/tickets   0/0     0            0           3d\n\nNAME                      READY   AGE\nstatefulset.apps/ledger   1/1     3d\n";
     let mut session = crate::support::session(&[("paste".to_owned(), text.as_bytes().to_vec())]);
     let report = session.analyze();
-    let drill = make(&session, &report, true);
+    let drill = shared_drill(&Outgoing::new(&session, &report, &Scope::Drill.into()), &report).0;
     let kubectl = Kubectl::new(&drill.texts);
     for name in ["harbour", "ledger", "tickets"] {
         assert!(drill.texts.iter().all(|it| !it.text.contains(name)), "{name}: {:?}", drill.texts);
@@ -220,7 +221,7 @@ fn the_faulty_object_is_accepted_under_each_of_its_names() {
     let files = files(Path::new("tests/corpus/real/04-node-notready"));
     let session = &mut crate::support::session(&files);
     let report = session.analyze();
-    let sheet = Sheet::new(&Exercise::new(make(session, &report, false)));
+    let sheet = Sheet::new(&Exercise::new(make(session, &report)));
     for (typed, right) in [("worker-2", true), (" node/Worker-2", true), ("worker-1", false), ("prometheus-k8s-0", false), ("", false)] {
         assert_eq!(sheet.is_place(typed), right, "{typed}: {:?}", sheet.places);
     }

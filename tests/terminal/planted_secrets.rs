@@ -2,9 +2,11 @@
 
 use std::fs;
 
+use crate::support::share;
 use porthole::base::i18n::Lang;
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::sharing::{Sharing, TextForm};
 use porthole::ui::worker::state::WorkerState;
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
@@ -178,10 +180,10 @@ fn shared_forms(text: &str, folder: &str) -> Vec<(&'static str, String)> {
     page.add("paste", Box::new(text.as_bytes().to_vec()));
     page.analyze(AnalysisOptions::default());
     let of_page = [
-        ("the page's Markdown", page.report(false, Lang::Zh)),
-        ("the page's summary", page.summary(0, Lang::En, HideOptions::default(), "")),
+        ("the page's Markdown", share::form(&page, &Sharing::default(), TextForm::Markdown, Lang::Zh)),
+        ("the page's summary", share::summary(&page, 0, Lang::En, HideOptions::default())),
     ];
-    SHARED_FORMS.map(print).into_iter().chain(of_page.map(|(form, text)| (form, text.unwrap()))).collect()
+    SHARED_FORMS.map(print).into_iter().chain(of_page).collect()
 }
 
 #[test]
@@ -208,7 +210,13 @@ fn no_shared_form_has_a_planted_value() {
 }
 
 /// Outputs that name a node or a host only in passing.
-const HOSTS: [&str; 7] = [
+const HOSTS: [&str; 13] = [
+    "$ kubectl get ingress -n quay\nNAME   CLASS   HOSTS                        ADDRESS   PORTS   AGE\ntill   nginx   §.example.com             80      2h\n",
+    "$ kubectl get svc -n quay\nNAME   TYPE           CLUSTER-IP   EXTERNAL-IP                  PORT(S)        AGE\ntill   LoadBalancer   10.96.0.7    §.elb.test.com      80:30080/TCP   2h\n",
+    "$ kubectl --context arn:aws:eks:eu-west-1:123456789012:cluster/§ get pods\nNAME     READY   STATUS             RESTARTS   AGE\ntill-0   0/1     CrashLoopBackOff   9          2h\n",
+    "$ kubectl get deploy -o wide\nNAME   READY   UP-TO-DATE   AVAILABLE   AGE   CONTAINERS   IMAGES                          SELECTOR\ntill   0/1     1            0           2h    till         §.example.com/till:1   app=till\n",
+    "LAST SEEN   TYPE      REASON   OBJECT       MESSAGE\n1m          Warning   Failed   pod/till-0   Failed to pull image \"§.example.com/till:1\": not found\n",
+    "$ kubectl logs till-0\nERROR dial tcp §.example.com:5432: connect: connection refused\n",
     "NAME     READY   STATUS             RESTARTS   AGE   IP          NODE\ntill-0   0/1     CrashLoopBackOff   9          2h    10.244.1.7  §\n",
     "NAMESPACE     NAME                            READY   STATUS             RESTARTS   AGE\nkube-system   etcd-§             0/1     CrashLoopBackOff   9          2h\nkube-system   kube-apiserver-§   1/1     Running            0          2h\n",
     "apiVersion: v1\nkind: Pod\nmetadata:\n  name: till-0\nspec:\n  nodeName: §\nstatus:\n  phase: Failed\n  reason: Evicted\n",
@@ -227,12 +235,12 @@ fn no_hidden_name_is_in_a_shared_form() {
         let mut page = WorkerState::default();
         page.add("paste", Box::new(text.as_bytes().to_vec()));
         page.analyze(AnalysisOptions::default());
-        let hide = HideOptions { hosts: true, ..HideOptions::default() };
-        let mut forms = vec![page.summary(0, Lang::En, hide, "").unwrap()];
+        let hide = HideOptions { hosts: true, registries: true, ..HideOptions::default() };
+        let mut forms = vec![share::summary(&page, 0, Lang::En, hide)];
         for more in [&[][..], &["--full"], &["--save", "unwritten.porthole"], &["--note", &name]] {
             let review = |hide: &[&str]| out(&fed(&[&["link", "--review", "-"], hide, more].concat(), text.as_bytes()));
             assert!(review(&[]).contains(&name), "{text}");
-            forms.push(review(&["--hide", "hosts"]));
+            forms.push(review(&["--hide", "hosts,registries"]));
         }
         forms.push(out(&fed(&["drill", "--review", "-"], text.as_bytes())));
         assert_eq!(forms.iter().find(|form| form.contains(&name)), None);

@@ -3,17 +3,17 @@
 use std::path::PathBuf;
 
 use porthole::base::i18n::{Lang, Phrase};
-use porthole::base::span::Span;
 use porthole::export::clean::printable;
-use porthole::export::line::Line;
-use porthole::internal::Outgoing;
+use porthole::ingest::link_format::wrapped::is_parcel;
+use porthole::internal::SHARED_HEAD_LEN;
+use porthole::link::contents::{NAME, PREFIX};
 use porthole::phrase;
 use porthole::redact::masks::Masks;
 use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
 
 use crate::inputs::{self, Input};
-use crate::options::{Format, Options};
+use crate::options::Options;
 use crate::output::notice;
 use crate::{gb18030, memory, progress};
 
@@ -31,7 +31,11 @@ pub fn empty_session(options: &Options) -> Session {
 pub fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
     let mut session = empty_session(options);
     for input in inputs {
-        if input.is_named {
+        // The name says that someone else has shared the text.
+        let is_received = input.is_named && input.name != NAME && input.bytes(SHARED_HEAD_LEN).is_ok_and(|head| is_parcel(&head));
+        if is_received {
+            porthole::internal::add_named(&mut session, &[PREFIX, &input.name].concat(), input.origin);
+        } else if input.is_named {
             porthole::internal::add_named(&mut session, &input.name, input.origin);
         } else {
             session.add_origin(&input.name, input.origin);
@@ -63,19 +67,6 @@ pub fn analyze(session: &mut Session) -> Report {
     let report = session.analyze();
     progress::erase();
     report
-}
-
-/// What may be printed in the chosen format. Text and JSON are for the user's own terminal and programs.
-pub fn for_format<'a>(session: &'a Session, report: &'a Report, options: &Options) -> Outgoing<'a> {
-    match options.format {
-        Format::Text | Format::Json => Outgoing::whole(session, report),
-        Format::Markdown | Format::Assistant => options.scope.outgoing(session, report),
-    }
-}
-
-/// The line of a span, for quoting.
-pub fn line(outgoing: &Outgoing<'_>, span: Span) -> Line {
-    outgoing.line_text(span).into()
 }
 
 pub fn warn_of_stops(report: &Report, lang: Lang) {

@@ -279,7 +279,7 @@ pub const SAVE: Flag = Flag::new(
 pub const OPEN: Flag = Flag::new(
     "open",
     Value::None,
-    text!("save the page with this diagnosis, and open it in a browser", "保存带有本次诊断的页面，并在浏览器中打开"),
+    text!("open the page with all of the input in a browser; not for sharing", "在浏览器中打开包含全部输入的页面；不可用于分享"),
     |it, _| set(&mut it.open, true),
 );
 

@@ -21,6 +21,7 @@ mod paint;
 mod progress;
 mod report;
 mod save;
+mod share;
 mod typos;
 
 use std::process::ExitCode;

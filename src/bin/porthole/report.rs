@@ -1,5 +1,7 @@
 //! The report of `diagnose`, `collect` and `open`, and its exit code.
 
+use std::borrow::Cow;
+
 use porthole::base::i18n::Phrase;
 use porthole::catalogue::entries::entry;
 use porthole::diagnose::finding::Severity;
@@ -12,34 +14,33 @@ use porthole::export::json::json;
 use porthole::export::markdown::markdown;
 use porthole::export::text::{Piece, Tone};
 use porthole::export::words;
-use porthole::internal::Outgoing;
 use porthole::internal::{
-    Scope, Source, assistant_text, choose_namespace, closing_line, dismissed_notice, has_only_unrendered, headlines, is_incident_excerpt,
-    markdown_map, namespaces, paste_lines, set_sender_note, size_with_paste,
+    Outgoing, Redacted, Scope, Source, assistant_text, choose_namespace, closing_line, cut_lines, dismissed_notice, has_only_unrendered,
+    headlines, is_incident_excerpt, markdown_map, namespaces, set_sender_note, size_with_paste,
 };
-use porthole::link::excerpt::cut::cut_lines;
 use porthole::phrase;
 use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
 
-use crate::analysis::{analyze_masked, for_format, line};
+use crate::analysis::analyze_masked;
 use crate::options::{Format, Options};
 use crate::output::{self, notice, print_blocks, print_json, print_pieces, print_report_text};
 use crate::typos::{nearest, with_suggestion};
-use crate::{FAILED, FOUND, NOT_KUBECTL, save};
+use crate::{FAILED, FOUND, NOT_KUBECTL, save, share};
 
 /// Analyses a session, prints the report and writes the files of `--save` and `--open`.
 pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phrase> {
     session.dismiss(options.dismissals.clone());
     let mut report = analyze_masked(&mut session, options);
     let namespace = options.only_namespace.as_deref().filter(|_| report.understood());
-    if let Some(name) = namespace {
-        check_namespace(&report, name)?;
+    namespace.map_or(Ok(()), |name| check_namespace(&report, name))?;
+    let outgoing = for_others(&session, &report, options);
+    if namespace.is_some() {
         choose_namespace(&session, &mut report, namespace);
     }
     let code = exit_code_with_own_dismissals(&mut session, &report, options);
-    let printed = print(&for_format(&session, &report, options), options);
-    if let Some((kept, all)) = cut_lines(&report.sources).filter(|_| !is_incident_excerpt(&report)) {
+    let printed = print_report_of(&session, &report, outgoing.as_ref(), options);
+    if let Some((kept, all)) = cut_lines(&report).filter(|_| !is_incident_excerpt(&report)) {
         let excerpt = phrase!(
             "this is an excerpt with {kept} of {all} lines; pods that the incidents do not affect were left out",
             "这是节选：共 {all} 行，只含其中 {kept} 行；与故障无关的 Pod 已略去",
@@ -49,7 +50,6 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
         notice(&excerpt, options.lang);
     }
     if namespace.is_some() && (options.open || !options.saves.is_empty()) {
-        notice(&phrase!("the saved diagnosis includes all namespaces", "保存的诊断包含所有命名空间"), options.lang);
         choose_namespace(&session, &mut report, None);
     }
     // A collection is saved even if its report could not be printed.
@@ -95,8 +95,35 @@ fn check_namespace(report: &Report, name: &str) -> Result<(), Phrase> {
     Err(with_suggestion(problem, nearest(name, known)))
 }
 
-fn print(outgoing: &Outgoing<'_>, options: &Options) -> Result<(), Phrase> {
-    let (report, lang, quote) = (outgoing.report(), options.lang, |span| line(outgoing, span));
+/// `None` if the output is not made from a share.
+fn for_others(session: &Session, report: &Report, options: &Options) -> Option<Outgoing> {
+    if !share::is_for_others(options) || !report.understood() {
+        return None;
+    }
+    let scope = if options.format == Format::Assistant && options.only_namespace.is_none() { Scope::Assistant } else { Scope::Needed };
+    share::outgoing(session, report, &scope.into()).ok().filter(|outgoing| !outgoing.differs)
+}
+
+fn print_report_of(session: &Session, report: &Report, outgoing: Option<&Outgoing>, options: &Options) -> Result<(), Phrase> {
+    if let Some(outgoing) = outgoing {
+        let mut shared = Cow::Borrowed(outgoing.report());
+        if let Some(name) = &options.only_namespace {
+            choose_namespace(outgoing.session(), shared.to_mut(), Some(name));
+        }
+        return print(&shared, &Source { quote: &|span| outgoing.line_text(span).into(), lines: None }, &outgoing.paste(), options);
+    }
+    if !share::is_for_others(options) {
+        let source =
+            Source { quote: &|span| session.line_text(span).into(), lines: Some(&|source, from, to| session.lines(source, from, to)) };
+        return print(report, &source, &[], options);
+    }
+    // A fault that lies in a masked value is lost in every share. A summary must still agree with the exit code.
+    let redacted = Redacted::new(session, report);
+    print(redacted.report(), &Source { quote: &|span| redacted.line_text(span).into(), lines: None }, &[], options)
+}
+
+fn print(report: &Report, source: &Source<'_>, paste: &[String], options: &Options) -> Result<(), Phrase> {
+    let (lang, quote) = (options.lang, source.quote);
     let note = (!options.note.is_empty()).then(|| options.masks.apply(&options.note).into_owned());
     // An assistant could take a note for an instruction.
     if let Some(note) = note.as_ref().filter(|_| !options.quiet && matches!(options.format, Format::Text | Format::Markdown)) {
@@ -116,7 +143,9 @@ fn print(outgoing: &Outgoing<'_>, options: &Options) -> Result<(), Phrase> {
         }
         Format::Markdown => output::print(&(markdown(&compose(report, lang, &quote), lang) + &markdown_map(report, lang))),
         Format::Assistant if !report.understood() => print_blocks(&compose(report, lang, &quote), options),
-        Format::Assistant => output::print(&for_assistant(outgoing, &paste_lines(outgoing), options)),
+        Format::Assistant => {
+            output::print(&assistant_text(report, lang, source, paste, options.size.unwrap_or_else(|| size_with_paste(paste))))
+        }
     }
 }
 
@@ -124,13 +153,6 @@ fn print_note(note: &str, options: &Options) -> Result<(), Phrase> {
     let line = phrase!("The sender wrote: \"{note}\"", "发送方留言：“{note}”", note = printable(note, usize::MAX));
     print_blocks(&[Block::Title(line.get(options.lang).to_owned())], options)?;
     output::print("\n")
-}
-
-/// The text for an assistant. With `--full`, it has the lines around each error.
-pub fn for_assistant(outgoing: &Outgoing<'_>, paste: &[String], options: &Options) -> String {
-    let lines = |source, from, to| outgoing.lines(source, from, to);
-    let source = Source { quote: &|span| line(outgoing, span), lines: (options.scope == Scope::Everything).then_some(&lines) };
-    assistant_text(outgoing.report(), options.lang, &source, paste, options.size.unwrap_or_else(|| size_with_paste(paste)))
 }
 
 /// Lines are not wrapped, so that other programs can count and search them.

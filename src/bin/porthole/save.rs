@@ -2,18 +2,13 @@
 
 mod page;
 
-use std::fs::{self, File, OpenOptions};
+use std::fs::{self, OpenOptions};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use porthole::base::i18n::Phrase;
-use porthole::diagnose::dismissal::Dismissal;
-use porthole::export::clean::printable;
 use porthole::ingest::link_format::Payload;
-use porthole::internal::{CoverDraft, Scope};
-use porthole::link::ShareInput;
-use porthole::link::excerpt::Detail;
-use porthole::link::notes::Notes;
+use porthole::internal::{Cover, Scope};
 use porthole::phrase;
 use porthole::report::Report;
 use porthole::session::Session;
@@ -21,6 +16,7 @@ use porthole::session::Session;
 use self::page::{Page, open_in_browser};
 use crate::options::Options;
 use crate::output::notice;
+use crate::share;
 
 /// What a file contains, by its extension.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,95 +66,52 @@ pub fn check_shared(options: &Options) -> Result<(), Phrase> {
     check(options)
 }
 
-/// Writes the files of `--save`, and opens the page for `--open`.
+/// Writes the files of `--save`, and opens a page of its own for `--open`.
 pub fn write(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
-    let (texts, mut shared): (Vec<_>, Vec<_>) = options.saves.iter().cloned().partition(|path| Content::of(path) == Content::Text);
+    let (texts, shared): (Vec<_>, Vec<_>) = options.saves.iter().partition(|path| Content::of(path) == Content::Text);
     for path in texts {
-        write_file(&path, session.masked_texts().concat().as_bytes(), options)?;
+        write_file(path, session.masked_texts().concat().as_bytes())?;
+        let saved = phrase!(
+            "saved {path}; only recognised secrets are masked, so review it before you share it",
+            "已保存 {path}；只对能识别的敏感信息做了脱敏，分享前请检查",
+            path = path.display()
+        );
+        notice(&saved, options.lang);
     }
-    if shared.is_empty() && !options.open || !report.understood() {
-        return Ok(());
+    if !shared.is_empty() && report.understood() {
+        let payload = fitting(share::payload(session, report, options, false)?)?;
+        for path in shared {
+            write_file(path, &if Content::of(path) == Content::Page { Page::find()?.with(&payload) } else { payload.file() })?;
+            notice(&phrase!("saved {path}", "已保存 {path}", path = path.display()), options.lang);
+        }
     }
-    let payload = payload(session, report, options)?;
+    if options.open && report.understood() { open(session, report, options) } else { Ok(()) }
+}
+
+/// Opens the whole masked text, so that the user can read every log.
+fn open(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
+    let mut payload = fitting(share::outgoing(session, report, &Scope::Everything.into())?.payload().clone())?;
+    payload.notes += &Cover { is_private: true, ..Cover::default() }.to_text();
     let page = Page::find();
-    let (content, extension) = if page.is_ok() { (Content::Page, "html") } else { (Content::Shared, "porthole") };
-    if options.open && shared.iter().all(|path| Content::of(path) != content) {
-        shared.push(new_file(extension)?);
-    }
-    for path in &shared {
-        let bytes = if Content::of(path) == Content::Page { page.as_ref().map_err(Clone::clone)?.with(&payload) } else { payload.file() };
-        write_file(path, &bytes, options)?;
-    }
-    if let Some(path) = shared.iter().find(|path| options.open && Content::of(path) == content) {
-        notice(&if page.is_ok() { open_in_browser(path) } else { how_to_open(path) }, options.lang);
-    }
+    let path = private_folder()?.join(if page.is_ok() { "not-for-sharing.html" } else { "not-for-sharing.porthole" });
+    write_file(&path, &page.as_ref().map_or_else(|_| payload.file(), |page| page.with(&payload)))?;
+    notice(&if page.is_ok() { open_in_browser(&path) } else { how_to_open(&path) }, options.lang);
+    let warning = phrase!(
+        "that file holds all of the input, so do not share it; use --save or the page's Share button",
+        "该文件包含全部输入，请勿分享；如需分享，请使用 --save 或页面中的“分享”按钮"
+    );
+    notice(&warning, options.lang);
     Ok(())
 }
 
-/// Prints a notice for each thing that the recipient will not see.
-pub fn report_losses(shared: &ShareInput, options: &Options) {
-    let shortened = match shared.detail {
-        _ if options.scope == Scope::Everything => Some(phrase!(
-            "--full shares all of the input; a secret that Porthole does not recognise is shared too",
-            "--full 会分享全部输入；Porthole 未能识别的敏感信息也会一并分享"
-        )),
-        Detail::Whole => None,
-        _ if options.scope != Scope::Needed => None,
-        Detail::ReportSummary => Some(phrase!(
-            "to keep the link short, healthy pods have one row each; --save cluster.porthole keeps every object",
-            "为了缩短链接，没有问题的 Pod 各只用一行概括；--save cluster.porthole 可保留所有对象"
-        )),
-        Detail::Incidents => Some(phrase!(
-            "the link has only the incidents and the affected pods; --save cluster.porthole keeps every object",
-            "链接只包含各故障及受影响的 Pod；--save cluster.porthole 可保留所有对象"
-        )),
-    };
-    let differs = shared.differs.then(|| {
-        phrase!(
-            "the recipient will see a different diagnosis, because part of it depends on text that is masked or left out",
-            "接收方看到的诊断会有所不同，因为其中一部分依赖于已脱敏或略去的文本"
-        )
-    });
-    let reduced = shared.reduced_headline.as_ref().map(|headline| {
-        phrase!(
-            "a value that may be private was removed, so a headline reads “{headline}”; if the recipient needs it, send it separately",
-            "已去除可能涉及隐私的值，因此标题显示为“{headline}”；如果接收方需要该值，请另行发送",
-            headline = printable(headline.get(options.lang), usize::MAX)
-        )
-    });
-    shortened.into_iter().chain(differs).chain(reduced).for_each(|it| notice(&it, options.lang));
-}
-
-/// Refuses to share an input that would exhaust the memory.
-pub fn check_memory(session: &Session) -> Result<(), Phrase> {
-    if porthole::internal::has_room_for_sharing(session) {
-        return Ok(());
-    }
-    Err(phrase!(
-        "the input is too large to share within the memory limit; share one namespace, or raise --max-memory if this machine has more",
-        "在内存上限之内无法分享这么大的输入；请只分享一个命名空间，或在本机内存充足时调大 --max-memory"
-    ))
-}
-
-pub fn payload(session: &Session, report: &Report, options: &Options) -> Result<Payload, Phrase> {
-    check_memory(session)?;
-    let masked = |it: &Dismissal| Dismissal { reason: options.masks.apply(&it.reason).into_owned(), ..it.clone() };
-    let notes = Notes { dismissals: options.dismissals.iter().map(masked).collect(), ..Notes::default() };
-    let shared = options.scope.file(session, report, &notes, options.hide);
-    report_losses(&shared, options);
-    Some(with_cover(shared.parcel, session, report, options)).filter(|it| !it.is_too_large()).ok_or_else(|| {
-        phrase!(
+fn fitting(payload: Payload) -> Result<Payload, Phrase> {
+    if payload.is_too_large() {
+        return Err(phrase!(
             "the input is too large for a page or a .porthole file; drop the text itself on the page instead",
             "输入过大，无法写入页面或 .porthole 文件；请直接把文本拖到页面中"
-        )
-    })
-}
-
-pub fn with_cover(mut payload: Payload, session: &Session, report: &Report, options: &Options) -> Payload {
-    let incident = if let Scope::Incident(at) = options.scope { at } else { 0 };
-    let draft = CoverDraft { note: options.note.clone(), incident, ..CoverDraft::default() };
-    draft.add_to(&mut payload, session, report, &options.masks, options.hide);
-    payload
+        ));
+    }
+    Ok(payload)
 }
 
 fn how_to_open(path: &Path) -> Phrase {
@@ -169,28 +122,16 @@ fn how_to_open(path: &Path) -> Phrase {
     )
 }
 
-/// Creates a file that did not exist. The current folder comes first, because a sandboxed browser cannot read the temporary one.
-fn new_file(extension: &str) -> Result<PathBuf, Phrase> {
-    let create = |folder: PathBuf| {
-        let mut paths = (1..=u16::MAX).map(|number| folder.join(format!("porthole-{number}.{extension}")));
-        paths.find_map(|path| match private().create_new(true).open(&path) {
-            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => None,
-            result => Some(result.map(|_: File| path.clone()).map_err(|error| unwritable(&path, &error))),
-        })
-    };
-    let result = create(PathBuf::new()).filter(Result::is_ok).or_else(|| create(std::env::temp_dir()));
-    result.unwrap_or_else(|| Err(unwritable(Path::new("."), &io::ErrorKind::AlreadyExists.into())))
+/// Creates a temporary folder that only the user can enter. It stays, because the browser reads the page later.
+fn private_folder() -> Result<PathBuf, Phrase> {
+    let mut builder = tempfile::Builder::new();
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+    builder.prefix("porthole-").tempdir().map(tempfile::TempDir::keep).map_err(|error| unwritable(&std::env::temp_dir(), &error))
 }
 
-fn write_file(path: &Path, bytes: &[u8], options: &Options) -> Result<(), Phrase> {
-    replace_file(path, bytes).map_err(|error| unwritable(path, &error))?;
-    let saved = phrase!(
-        "saved {path}; only recognised secrets are masked, so review it before you share it",
-        "已保存 {path}；只对能识别的敏感信息做了脱敏，分享前请检查",
-        path = path.display()
-    );
-    notice(&saved, options.lang);
-    Ok(())
+fn write_file(path: &Path, bytes: &[u8]) -> Result<(), Phrase> {
+    replace_file(path, bytes).map_err(|error| unwritable(path, &error))
 }
 
 /// Writes beside the file and renames, so that a failure keeps the earlier file. A device or a pipe is written directly.

@@ -108,3 +108,8 @@ pub(crate) fn newest(kind: &str) -> Option<&'static ServedKind> {
 pub(crate) fn root_type(api_version: &str, kind: &str) -> Option<Type> {
     served_kinds().iter().find(|it| it.kind == kind && it.api_version == api_version).map(|it| it.root)
 }
+
+/// The fields of all types.
+pub(crate) fn every_field() -> impl Iterator<Item = (&'static str, Type)> {
+    TABLE.fields.values().flatten().copied()
+}

@@ -19,7 +19,7 @@ impl Input<'_> {
         targets.extend(self.outages.iter().map(|outage| outage.subject.clone()));
         for call in self.messages.iter().filter(|message| message.is_open() && message.is_failed_call()) {
             let namespace = call.statement.object.as_ref().and_then(|caller| caller.namespace.as_deref());
-            for address in Address::all_in_message(&call.statement.text) {
+            for address in Address::all_in_message(call.statement.text) {
                 let pasted = self.graph.resolve(self, namespace, &address).cloned();
                 targets.extend(pasted.or_else(|| self.graph.service_name(namespace, address.host)));
             }

@@ -6,10 +6,8 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
 use crate::base::order::SharedSort;
-use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::hanging::unreplaced;
-use crate::diagnose::incident::Incident;
 use crate::diagnose::rank::{is_not_ready, pods_down};
 use crate::diagnose::render::dependents;
 use crate::diagnose::render::story::RenderedStory;
@@ -28,10 +26,10 @@ const MAX_NAMED: usize = 3;
 const MAX_AFFECTED: usize = 60;
 
 /// A sentence about the impact of an incident.
-pub(crate) struct Statement {
+struct Statement {
     section: Section,
-    pub topic: Topic,
-    pub phrase: Phrase,
+    topic: Topic,
+    phrase: Phrase,
 }
 
 #[derive(Clone, Copy)]
@@ -43,13 +41,9 @@ enum Section {
 
 /// The subject of a statement.
 #[derive(PartialEq, Eq)]
-pub(crate) enum Topic {
+pub(super) enum Topic {
     /// All pods in the text.
     AllPods,
-    /// The pods of a workload such as `shop/web`.
-    Workload {
-        name: String,
-    },
     /// A workload whose calls fail.
     Caller(ObjectRef),
     Other,
@@ -85,16 +79,6 @@ pub(super) fn add(
         }
     }
     (affected, first_caller)
-}
-
-/// The statements about pods for each incident of a diagnosis, with their topics.
-pub(crate) fn statements_by_incident(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<Vec<Statement>> {
-    let replicas = Replicas::new(cluster);
-    let of_incident = |incident: &Incident| {
-        let members: Vec<&Finding> = incident.findings().filter_map(|at| diagnosis.findings.get(at)).collect();
-        statements(cluster, &replicas, &members, &mut Vec::new())
-    };
-    diagnosis.incidents.iter().map(of_incident).collect()
 }
 
 /// Also adds the holders of the failing calls and routes to `affected`.
@@ -247,15 +231,11 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
     // The summary covers workloads with a single pod.
     let several = workloads.iter().filter(|it| it.pods.len() > 1).map(|it| (it, it.ready(down)));
     let (lost, degraded): (Vec<_>, Vec<_>) = several.partition(|(_, ready)| ready.is_empty());
-    let mut add = |section, workload: &Serving<'_>, phrase| {
-        let topic = Topic::Workload { name: workload.name.clone() };
-        all.push(Statement { section, topic, phrase });
-    };
+    let mut add = |section, phrase| all.push(Statement { section, topic: Topic::Other, phrase });
     for (workload, _) in lost.into_iter().take(MAX_NAMED) {
         let (name, n) = (&workload.name, workload.pods.len());
         add(
             Section::Hit,
-            workload,
             phrase!("{name} is down: 0 of {n} pods are ready.", "{name} 不可用：{n} 个 Pod 全部未就绪。", name = name, n = n),
         );
     }
@@ -271,7 +251,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
                 ready = ready.len(),
                 n = n
             );
-            add(Section::StillWorks, workload, phrase);
+            add(Section::StillWorks, phrase);
         }
         // Every application needs DNS.
         if let [last] = ready.as_slice()
@@ -283,7 +263,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
                 name = name,
                 pod = last.id.name,
             );
-            add(Section::AtRisk, workload, phrase);
+            add(Section::AtRisk, phrase);
         }
     }
     all

@@ -28,9 +28,9 @@ pub struct Kept {
 }
 
 impl Kept {
-    /// The lines that a report needs.
-    pub fn new(report: &Report) -> Self {
-        let place = |span: Span| (span.source.0, span.line);
+    /// The lines that a report needs. `first` is the number of its first source.
+    pub fn new(report: &Report, first: u32) -> Self {
+        let place = |span: Span| (span.source.0.saturating_sub(first), span.line);
         let mut cited = Vec::new();
         let mut log_lines = Vec::new();
         let mut progress = Vec::new();
@@ -75,7 +75,7 @@ impl Kept {
             cited: cited.into_iter().collect(),
             log_lines: log_lines.into_iter().collect(),
             progress: progress.into_iter().collect(),
-            hosts: prompt_hosts(report),
+            hosts: prompt_hosts(report).into_iter().map(|((source, line), host)| ((source.saturating_sub(first), line), host)).collect(),
         }
     }
 
@@ -115,7 +115,7 @@ impl Kept {
 pub(in crate::link) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
     let mut requests = failing_ends(cluster).next().map(|(_, last)| last).unwrap_or_default();
     let noise = Noise::find(cluster);
-    requests.extend(&noise.proof);
+    requests.extend(noise.proof.iter().chain(noise.short_failure(cluster).into_iter().flat_map(|(_, route)| &route.requests)));
     for outage in outages_without(cluster, &noise) {
         requests.extend(outage.working_replicas(cluster).into_values().chain(outage.by_pod.into_values()).flatten());
     }
@@ -149,7 +149,7 @@ fn lines_of(request: &Answered) -> impl Iterator<Item = Span> + use<> {
 
 /// Source and first line of each output, sorted, with the host in its prompt. Hosts that the report does not treat as nodes, such as a
 /// laptop, are left out, and so are those on which kubectl ran.
-pub(crate) fn prompt_hosts(report: &Report) -> Vec<((u32, u32), Option<String>)> {
+fn prompt_hosts(report: &Report) -> Vec<((u32, u32), Option<String>)> {
     let mut hosts = Vec::new();
     for (cluster, diagnosis) in report.clusters() {
         let is_node = |host: &str| {

@@ -1,4 +1,4 @@
-//! Reduces objects without findings to table rows: pods, and also nodes if only the incidents are shared.
+//! Reduces pods without findings to table rows.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -6,20 +6,14 @@ use std::fmt::Write as _;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::base::time::duration::human_duration;
-use crate::diagnose::finding::Severity;
 use crate::ingest::link_format::named::Named;
-use crate::link::excerpt::Detail;
 use crate::model::component::Placement;
-use crate::model::node::Node;
 use crate::model::pod::Pod;
 use crate::report::Report;
 
 /// The command for the pod rows. Its filter keeps the list from counting as complete.
 const PODS: &str = "$ kubectl get pods -A -o wide --show-labels --field-selector=status.phase!=Failed";
 const POD_COLUMNS: [&str; 9] = ["NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "AGE", "IP", "NODE", "LABELS"];
-/// The command for the node rows, likewise filtered.
-const NODES: &str = "$ kubectl get nodes --selector=!node-role.kubernetes.io/control-plane";
-const NODE_COLUMNS: [&str; 5] = ["NAME", "STATUS", "ROLES", "AGE", "VERSION"];
 /// The gap between columns of `kubectl get`.
 const GAP: usize = 3;
 
@@ -28,17 +22,12 @@ const GAP: usize = 3;
 pub struct Plain {
     /// By source and line.
     lines: BTreeSet<(u32, u32)>,
-    /// Whether nodes are among them.
-    nodes: bool,
 }
 
 impl Plain {
     /// The objects of the shown cluster for which a row is enough.
-    pub fn new(report: &Report, detail: Detail) -> Self {
-        let (are_pods, are_nodes) = (detail != Detail::Whole, detail == Detail::Incidents);
-        let pods = pods(report).filter(|_| are_pods).flat_map(|it| &it.sightings);
-        let nodes = nodes(report).filter(|_| are_nodes).flat_map(|it| &it.sightings);
-        Self { lines: pods.chain(nodes).map(|span| (span.source.0, span.line)).collect(), nodes: are_nodes }
+    pub fn new(report: &Report) -> Self {
+        Self { lines: pods(report).flat_map(|it| &it.sightings).map(|span| (span.source.0, span.line)).collect() }
     }
 
     /// Whether a line names one of these objects.
@@ -46,16 +35,12 @@ impl Plain {
         self.lines.contains(&(source, line))
     }
 
-    /// Tables of the reduced objects that no existing table lists.
-    pub fn rows(&self, report: &Report) -> Vec<Named> {
-        if self.lines.is_empty() {
-            return Vec::new();
-        }
+    /// A table of the reduced pods that no existing table lists.
+    pub fn rows(&self, report: &Report) -> Option<Named> {
+        self.lines.first()?;
         let now = report.cluster.now.as_ref().map(|it| it.value);
         let pods = pods(report).filter(|it| !listed(report, &it.sightings)).map(|it| pod_row(it, now)).collect();
-        let nodes = nodes(report).filter(|it| self.nodes && !listed(report, &it.sightings)).map(|it| node_row(it, now)).collect();
-        let tables = [("nodes.txt", table(NODES, NODE_COLUMNS, nodes)), ("pods.txt", table(PODS, POD_COLUMNS, pods))];
-        tables.into_iter().filter_map(|(name, text)| Some(Named { name: name.to_owned(), text: text? })).collect()
+        Some(Named { name: "pods.txt".to_owned(), text: table(PODS, POD_COLUMNS, pods)? })
     }
 }
 
@@ -64,13 +49,6 @@ fn pods(report: &Report) -> impl Iterator<Item = &Pod> {
     let index = report.diagnosis.by_object();
     let is_static = |pod: &Pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);
     report.cluster.pods.values().filter(move |pod| index.findings_about(&pod.id).next().is_none() && !is_static(pod))
-}
-
-/// Healthy worker nodes.
-fn nodes(report: &Report) -> impl Iterator<Item = &Node> {
-    let index = report.diagnosis.by_object();
-    let is_well = move |node: &Node| index.findings_about(&node.id).all(|it| it.severity == Severity::Info);
-    report.cluster.nodes.values().filter(move |node| !node.is_control_plane() && is_well(node))
 }
 
 /// Whether an existing table already lists the object.
@@ -84,14 +62,9 @@ fn is_row(report: &Report, span: Span) -> bool {
     rest.iter().take_while(|it| it.lines.0 <= span.line).any(|it| it.format == "table")
 }
 
-/// Whether a level of detail can change the texts, compared with the previous level. Objects that only appear in tables are unaffected.
-pub(crate) fn changes_texts(report: &Report, detail: Detail) -> bool {
-    let is_detailed = |sightings: &[Span]| sightings.is_empty() || !sightings.iter().all(|span| is_row(report, *span));
-    match detail {
-        Detail::Whole => true,
-        Detail::ReportSummary => pods(report).any(|it| is_detailed(&it.sightings)),
-        Detail::Incidents => nodes(report).any(|it| is_detailed(&it.sightings)),
-    }
+/// Whether rows would replace anything. Pods that only appear in tables are unaffected.
+pub(in crate::link) fn has_detailed_pods(report: &Report) -> bool {
+    pods(report).any(|pod| !pod.sightings.iter().all(|span| is_row(report, *span)))
 }
 
 /// A command with the table that it prints; `None` without rows.
@@ -129,17 +102,6 @@ fn pod_row(pod: &Pod, now: Option<Stamp>) -> [String; POD_COLUMNS.len()] {
         or_none(pod.ip.as_ref()),
         or_none(pod.node.as_ref()),
         if labels.is_empty() { "<none>".to_owned() } else { labels.join(",") },
-    ]
-}
-
-fn node_row(node: &Node, now: Option<Stamp>) -> [String; NODE_COLUMNS.len()] {
-    let roles: Vec<&str> = node.roles.iter().map(String::as_str).collect();
-    [
-        node.id.name.clone(),
-        node.status.as_ref().map_or_else(|| "Unknown".to_owned(), |it| it.value.clone()),
-        if roles.is_empty() { "<none>".to_owned() } else { roles.join(",") },
-        age(node.age_secs.as_ref(), node.created.as_ref(), now),
-        or_none(node.version.as_ref()),
     ]
 }
 

@@ -91,13 +91,13 @@ fn split(text: &[&str], lines: Lines, column: usize, follows_dash: bool) -> Vec<
     fields
 }
 
-fn key_and_value(words: &str) -> (&str, &str) {
+pub(in crate::link) fn key_and_value(words: &str) -> (&str, &str) {
     let parts = if words.starts_with('"') { words.split_once("\":") } else { words.split_once(": ") };
     let (key, value) = parts.or_else(|| Some((words.strip_suffix(':')?, ""))).unwrap_or(("", words));
     (unquoted(key), unquoted(value))
 }
 
-fn unquoted(words: &str) -> &str {
+pub(in crate::link) fn unquoted(words: &str) -> &str {
     let bare = words.trim().trim_end_matches(',');
     Some(bare.trim_matches(['"', '\''])).filter(|it| !it.is_empty()).unwrap_or(bare)
 }

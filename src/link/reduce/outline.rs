@@ -7,16 +7,19 @@ use crate::base::scan;
 use crate::base::span::Span;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
+use crate::link::draft::{Draft, Place};
 use crate::link::excerpt::is_prompt;
 use crate::link::notes::Notes;
-use crate::link::reduce::Lines;
 use crate::link::reduce::fields::Field;
+use crate::link::reduce::{Edit, Lines};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::report::excerpt::FILTER;
 use crate::report::{BlockReport, Report};
 
 pub(in crate::link) struct Outline<'a> {
     payload: &'a Payload,
+    pub report: &'a Report,
+    pub origins: &'a [Place],
     pub lines: Vec<&'a str>,
     /// The lines of each text.
     texts: Vec<Lines>,
@@ -56,13 +59,57 @@ pub(in crate::link) struct Marks {
     pub is_compact: bool,
     /// A text that follows all others.
     pub totals: Option<Named>,
+    /// The fields that go once they are empty, the outer ones first.
+    pub containers: Vec<Edit>,
+}
+
+/// The state of each line after some edits.
+#[derive(Clone, PartialEq, Eq)]
+pub(in crate::link) struct Edits {
+    dropped: Vec<bool>,
+    rewritten: BTreeMap<usize, String>,
+}
+
+impl Edits {
+    pub(super) fn new(lines: usize) -> Self {
+        Self { dropped: vec![false; lines], rewritten: BTreeMap::new() }
+    }
+
+    pub(super) fn with<'e>(&self, new: impl Iterator<Item = &'e Edit>) -> Self {
+        let mut edits = self.clone();
+        new.for_each(|edit| edits.add(edit));
+        edits
+    }
+
+    fn add(&mut self, edit: &Edit) {
+        if self.has(edit) {
+            return;
+        }
+        let first = edit.lines.start + usize::from(edit.replacement.is_some());
+        self.dropped.get_mut(first..edit.lines.end).unwrap_or_default().fill(true);
+        self.rewritten.extend(edit.replacement.clone().map(|line| (edit.lines.start, line)));
+    }
+
+    /// Whether an edit would change nothing.
+    pub(super) fn has(&self, edit: &Edit) -> bool {
+        self.has_dropped(&edit.lines) || (edit.replacement.is_some() && self.rewritten.get(&edit.lines.start) == edit.replacement.as_ref())
+    }
+
+    pub(super) fn has_dropped(&self, lines: &Lines) -> bool {
+        !self.dropped.get(lines.clone()).unwrap_or_default().contains(&false)
+    }
+
+    pub(super) fn kept_lines(&self) -> usize {
+        self.dropped.iter().filter(|is_dropped| !**is_dropped).count()
+    }
 }
 
 impl<'a> Outline<'a> {
-    /// `report` is the report on `payload`.
-    pub(in crate::link) fn new(payload: &'a Payload, report: &'a Report) -> Self {
+    pub(in crate::link) fn new(Draft { payload, report, origins, .. }: &'a Draft) -> Self {
         let mut outline = Self {
             payload,
+            report,
+            origins,
             lines: Vec::new(),
             texts: Vec::new(),
             sources: vec![None; report.sources.len()],
@@ -117,20 +164,36 @@ impl<'a> Outline<'a> {
         self.outputs.iter().flat_map(|it| &it.blocks)
     }
 
-    fn line(&self, at: usize, marks: &Marks) -> Option<&str> {
-        let line = self.lines.get(at)?;
+    pub(super) fn edited_line<'e>(&'e self, at: usize, edits: &'e Edits) -> &'e str {
+        edits.rewritten.get(&at).map(String::as_str).or_else(|| self.lines.get(at).copied()).unwrap_or_default()
+    }
+
+    fn line<'e>(&'e self, at: usize, edits: &'e Edits, marks: &Marks) -> &'e str {
+        let line = self.edited_line(at, edits);
         let is_wide =
             || self.wide_json.get(self.wide_json.partition_point(|block| block.end <= at)).is_some_and(|block| block.contains(&at));
         if marks.is_compact && is_wide() {
-            return line.get((line.len() - scan::skip_spaces(line).len()) / 4 * 3..);
+            return line.get((line.len() - scan::skip_spaces(line).len()) / 4 * 3..).unwrap_or(line);
         }
-        Some(line)
+        line
     }
 
-    pub(super) fn render(&self, dropped: &[bool], marks: &Marks) -> Payload {
-        let is_dropped = |lines: &Lines| !dropped.get(lines.clone()).unwrap_or_default().contains(&false);
+    fn without_empty_containers(&self, mut edits: Edits, marks: &Marks) -> Edits {
+        for container in marks.containers.iter().rev() {
+            let has_content = |at: usize| !edits.has_dropped(&(at..at + 1)) && self.edited_line(at, &edits).contains(char::is_alphanumeric);
+            if !container.lines.clone().skip(1).any(has_content) {
+                edits.add(container);
+            }
+        }
+        edits
+    }
+
+    /// The payload after some edits, and the origin of each of its lines.
+    pub(super) fn render(&self, edits: &Edits, marks: &Marks) -> (Payload, Vec<Place>) {
+        let edits = &self.without_empty_containers(edits.clone(), marks);
+        let is_dropped = |lines: &Lines| edits.has_dropped(lines);
         let is_empty = |block: &Block<'_>| block.items.iter().all(|it| is_dropped(&it.lines));
-        let mut gone = dropped.to_vec();
+        let mut gone = edits.dropped.clone();
         let mut filtered = BTreeMap::new();
         for output in &self.outputs {
             let empty: Vec<&Block<'_>> = output.blocks.iter().filter(|block| is_empty(block)).collect();
@@ -141,26 +204,30 @@ impl<'a> Outline<'a> {
             // Each list of a dump is about one namespace, so the others stay complete without it.
             let is_listed = |block: &&Block<'_>| block.report.format != "log" && !(output.is_dump && is_empty(block));
             let mut listed = output.blocks.iter().filter(is_listed).flat_map(|it| &it.items);
-            let Some(command) = self.lines.get(output.lines.start).filter(|it| is_prompt(it)) else { continue };
-            if marks.filters_lists && listed.any(|it| is_dropped(&it.lines)) {
+            let command = self.edited_line(output.lines.start, edits);
+            if marks.filters_lists && is_prompt(command) && listed.any(|it| is_dropped(&it.lines)) {
                 let body = gone.get(output.lines.start + 1..output.lines.end).unwrap_or_default();
                 filtered.insert(output.lines.start, with_filter(command, body.iter().filter(|it| !**it).count(), body.len()));
             }
         }
-        let text = |(named, lines): (&Named, &Lines)| {
-            let kept = lines.clone().filter(|at| gone.get(*at) == Some(&false));
-            let pieces = kept.flat_map(|at| [filtered.get(&at).map(String::as_str).or_else(|| self.line(at, marks)), Some("\n")]);
-            Some(Named { name: named.name.clone(), text: pieces.flatten().collect() }).filter(|it| !it.text.trim().is_empty())
-        };
-        let texts = self.payload.texts.iter().zip(&self.texts).filter_map(text).chain(marks.totals.clone()).collect();
-        Payload { notes: self.notes(&gone), texts }
+        let (mut texts, mut origins) = (Vec::new(), Vec::new());
+        for (named, lines) in self.payload.texts.iter().zip(&self.texts) {
+            let kept: Vec<usize> = lines.clone().filter(|at| gone.get(*at) == Some(&false)).collect();
+            let pieces = kept.iter().flat_map(|at| [filtered.get(at).map_or_else(|| self.line(*at, edits, marks), String::as_str), "\n"]);
+            let text: String = pieces.collect();
+            if !text.trim().is_empty() {
+                texts.push(Named { name: named.name.clone(), text });
+                origins.extend(kept.into_iter().map(|at| self.origins.get(at).copied().unwrap_or_default()));
+            }
+        }
+        texts.extend(marks.totals.clone());
+        (Payload { notes: self.notes(&gone), texts }, origins)
     }
 
     /// The notes, with each correction at the new first line of its block.
     fn notes(&self, gone: &[bool]) -> String {
-        let mut notes = Notes::read(&self.payload.notes, "");
+        let mut notes = Notes::read_own(&self.payload.notes);
         notes.corrections.retain_mut(|it| {
-            it.source.remove(0);
             let Some((_, lines)) = self.payload.texts.iter().zip(&self.texts).find(|(text, _)| text.name == it.source) else {
                 return false;
             };

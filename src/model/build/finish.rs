@@ -267,7 +267,8 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, running: &[&Seen<Obj
     reported_pods::add(cluster, running);
     subject::from_states(cluster, parts);
     complete(cluster);
-    cluster.provenance.client = Client::new(cluster, parts.all.iter().any(|part| part.context.path.starts_with(SHARED)));
+    cluster.provenance.is_received = parts.all.iter().any(|part| part.context.path.starts_with(SHARED));
+    cluster.provenance.client = Client::new(cluster);
 }
 
 /// The connection flags of kubectl. If commands differ, prefer flags that name the cluster, then the shortest: impersonation in one command

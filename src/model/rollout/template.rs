@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::{Seen, Span};
+use crate::base::strings::LEFT_OUT;
 use crate::model::quantity::milli;
 use crate::model::rollout::settings::{Setting, is_words, settings};
 use crate::model::spec::{Fingerprint, Form, Node, Spec, is_placeholder};
@@ -105,6 +106,7 @@ pub(crate) fn differences<'a>(old: Template<'a>, new: Template<'a>) -> Vec<Diffe
         let is_unknown = before.is_empty() && old.is_partial()
             || after.is_empty() && new.is_partial()
             || is_mixed && (!is_described_verbatim(field) || texts().any(|text| text.contains('\n')))
+            || texts().any(|text| text == LEFT_OUT)
             || old.holder.form == Form::Manifest && texts().any(|text| is_placeholder(text) && !text.contains(MASK));
         if is_unknown || before.len() == after.len() && before.iter().zip(after).all(|(one, other)| are_equal(field, one, other)) {
             continue;

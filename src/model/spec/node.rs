@@ -1,6 +1,7 @@
 //! A value in an object, with its key and its line.
 
 use crate::base::span::Span;
+use crate::base::strings::{MASK, WITHHELD};
 use crate::model::spec::is_placeholder;
 
 /// A value in an object.
@@ -105,6 +106,15 @@ impl Node {
             twin.is_some_and(|twin| field.has_values_of(twin))
         };
         self.text() == other.text() && own.len() == its.len() && own.iter().zip(its).all(is_in_other)
+    }
+
+    /// Whether it may be what a share has left of `other`: it may lack fields and values, but has no others.
+    pub(crate) fn is_part_of(&self, other: &Self) -> bool {
+        if self.text().is_some() {
+            return self.text() == other.text() || self.text().is_some_and(|text| text.contains(MASK) || text.ends_with(WITHHELD));
+        }
+        let is_list = matches!(self.content, Content::List(_));
+        self.children().iter().all(|field| other.children().iter().any(|twin| (is_list || field.key == twin.key) && field.is_part_of(twin)))
     }
 
     /// Whether it, or any key or value below it, is a placeholder.

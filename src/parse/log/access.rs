@@ -35,7 +35,7 @@ const PROBE_PATHS: [&str; 12] =
 const CALL_WORDS: [&str; 12] =
     ["call", "calling", "called", "outgoing", "outbound", "upstream", "fetch", "fetching", "retry", "retrying", "returned", "got"];
 /// Deeper segments do not make another route, and a longer one is an id.
-const MAX_SEGMENTS: usize = 5;
+pub(crate) const MAX_SEGMENTS: usize = 5;
 const MAX_SEGMENT_LEN: usize = 24;
 /// How many requests may wait for the line with their result.
 const MAX_OPEN: usize = 32;

@@ -1,4 +1,4 @@
-//! Turns a pasted cluster into a drill: keeps commands and their outputs, drops the surrounding prose, and optionally replaces names.
+//! Turns a pasted cluster into a drill, for the user or for others.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,9 @@ use crate::base::kind::Kind;
 use crate::base::strings::without_ordinal;
 use crate::ingest::link_format::named::Named;
 use crate::ingest::prompt::prompted;
-use crate::link::aliases;
+use crate::link::names::aliases;
 use crate::link::outgoing::Outgoing;
+use crate::link::quotes::Quote;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
 use crate::parse::fence::is_fence;
@@ -15,34 +16,31 @@ use crate::redact::aliases::HideOptions;
 use crate::report::Report;
 use crate::session::Session;
 use crate::teach::drill::Drill;
-use crate::teach::drill::kubectl::Kubectl;
 
 /// Replaces every category of name with pseudonyms.
 const ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
 
-/// Makes a drill from a session's texts. With `masked`, it can be shared: its text is reduced, and names are replaced by consistent pseudonyms.
-pub fn make(session: &Session, report: &Report, masked: bool) -> Drill {
-    let texts = outputs(&if masked { Outgoing::reduced(session, report) } else { Outgoing::whole(session, report) });
-    let drill = |texts: Vec<Named>| Drill { texts, cluster: report.shown, ..Drill::default() };
-    if !masked {
-        return drill(texts);
-    }
+/// A drill with the whole text of a session, for the user alone.
+pub fn make(session: &Session, report: &Report) -> Drill {
+    Drill { texts: outputs(session, report), cluster: report.shown, ..Drill::default() }
+}
+
+/// A drill for others, with its quotes. Names are replaced by consistent pseudonyms. `report` is the trainer's.
+pub fn shared_drill(outgoing: &Outgoing, report: &Report) -> (Drill, Vec<Quote>) {
     let cause = |report: &Report| {
         let root = report.diagnosis.incidents.first().map(|it| it.root);
         root.and_then(|at| report.diagnosis.findings.get(at)).map(|it| it.rule.clone())
     };
     let hidden = |workloads: bool| {
-        let mut aliases = aliases(report, ALL);
+        let mut aliases = aliases(&[report], &outgoing.quotes, ALL);
         if workloads {
             aliases.workloads(own_workloads(report));
         }
-        drill(texts.iter().map(|it| Named { name: aliases.text(&it.name), text: aliases.text(&it.text) }).collect())
+        outgoing.with_aliases(&mut aliases)
     };
-    let whole = hidden(true);
-    let mut opened = Kubectl::new(&whole.texts);
-    opened.select_cluster(whole.cluster);
     // Some faults are recognised by the workload's name. Keep those names if replacing them changes the diagnosis.
-    if cause(opened.report()) == cause(report) { whole } else { hidden(false) }
+    let hidden = Some(hidden(true)).filter(|all| cause(all.report()) == cause(outgoing.report())).unwrap_or_else(|| hidden(false));
+    (Drill { texts: hidden.payload().texts.clone(), cluster: report.shown, ..Drill::default() }, hidden.quotes)
 }
 
 /// The names of the user's own workloads, including those without pods. Skips known products and the `kube-*` namespaces.
@@ -68,10 +66,9 @@ fn own_workloads(report: &Report) -> Vec<String> {
 }
 
 /// Reduces each text to its commands and their outputs.
-fn outputs(outgoing: &Outgoing<'_>) -> Vec<Named> {
-    let report = outgoing.report();
+fn outputs(session: &Session, report: &Report) -> Vec<Named> {
     let mut texts: Vec<Named> = report.sources.iter().map(|it| Named { name: it.name.clone(), text: String::new() }).collect();
-    outgoing.walk(&|_, _, _| true, &mut |source, number, line| {
+    session.walk(&mut |source, number, line| {
         let (Some(of), Some(into)) = (report.sources.get(source as usize), texts.get_mut(source as usize)) else { return };
         let block = of.blocks.iter().find(|it| (it.lines.0..=it.lines.1).contains(&number));
         let output = block.is_some_and(|it| it.format != "unknown" || it.command.is_some());

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
+use crate::link::quotes::Quote;
 use crate::model::query::workload::workload_name;
 use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::{Briefing, Exercise, Judgement, Solution};
@@ -94,6 +95,8 @@ pub struct Made {
     pub payload: String,
     /// The preview for the author.
     pub sheet: Sheet,
+    /// What the author reviews.
+    pub quotes: Vec<Quote>,
 }
 
 impl Made {
@@ -103,6 +106,6 @@ impl Made {
             let own = question.trim().to_owned();
             drill.situation = Some(Phrase { en: own.clone(), zh: own });
         }
-        Self { payload: drill.link(), sheet: Sheet::new(&Exercise::new(drill)) }
+        Self { payload: drill.link(), sheet: Sheet::new(&Exercise::new(drill)), quotes: Vec::new() }
     }
 }

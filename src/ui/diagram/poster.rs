@@ -9,7 +9,7 @@ use crate::export::clean::printable;
 use crate::export::drawio::drawio;
 use crate::export::mermaid::mermaid;
 use crate::export::svg::labels::health;
-use crate::export::svg::shapes::{circle, n, rect, text, text_at};
+use crate::export::svg::shapes::{circle, n, rect, text, text_at, text_to};
 use crate::export::svg::tree::{Svg, svg};
 use crate::export::svg::{elements, file, light_style};
 use crate::export::words;
@@ -23,6 +23,7 @@ use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::chain::{RADIUS, Step, number, numbers, places};
+use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::steps::{circled, number_parts, steps};
 use crate::ui::diagram::symbols::symbols;
 
@@ -42,6 +43,8 @@ pub struct Poster {
     /// A line of context, the title, and then one sentence for each step.
     pub texts: Vec<String>,
     steps: Vec<Step>,
+    /// What was repaired or has changed.
+    marks: Marks,
     health: Health,
     lang: Lang,
 }
@@ -65,7 +68,7 @@ impl Poster {
         let (verdict, severity) = open.map_or((&headline.title, headline.severity), |(_, it)| (&it.headline, Some(it.severity)));
         let mut context: Vec<&str> =
             [Some("Porthole"), name, time, severity.map(|it| words::severity(it).get(lang))].into_iter().flatten().collect();
-        let subject = subject(&scene, name, lang).filter(|_| open.is_none());
+        let subject = subject(&scene, name, lang).filter(|_| open.is_none() && diagnosis.leading_past_incident().is_none());
         context.extend(subject.is_some().then(|| verdict.get(lang)));
         let mut texts = vec![context.join(" · "), subject.as_ref().unwrap_or(verdict).get(lang).to_owned()];
         let mut steps = open.map(|(at, _)| steps(diagnosis, at)).unwrap_or_default();
@@ -82,13 +85,23 @@ impl Poster {
             Some(Severity::Warning) => Health::Look,
             _ => Health::Ok,
         };
-        Self { scene, texts, steps, health, lang }
+        Self { scene, texts, steps, marks: Marks::of_repairs(diagnosis), health, lang }
+    }
+
+    /// Makes it the picture of a comparison. `is_older` says that its scene is the earlier side.
+    #[cfg(feature = "web")]
+    pub(crate) fn show_changes(&mut self, comparison: &crate::compare::comparison::Comparison, is_older: bool) {
+        let side = if is_older { phrase!("Before", "之前") } else { phrase!("After", "之后") };
+        let title = printable(&comparison.headline.get(self.lang).replace('`', ""), MAX_TEXT_CHARS);
+        (self.texts, self.steps) = (vec![format!("Porthole · {}", side.get(self.lang)), title], Vec::new());
+        self.marks = Marks::new(&comparison.differences, is_older);
     }
 
     /// Leaves only the product's name above the diagram.
     #[cfg(feature = "web")]
     pub(crate) fn remove_answer(&mut self) {
         (self.texts, self.steps, self.health) = (vec!["Porthole".to_owned()], Vec::new(), Health::Ok);
+        self.marks = Marks::default();
     }
 
     /// The SVG document. `style` is the CSS to embed; without it, the light theme is used.
@@ -116,6 +129,9 @@ impl Poster {
         }
         let centres = numbers(scene, &places, Camera { corner: Point { x: -MARGIN, y: -top }, scale: 1.0, window: scene.size });
         markers.extend(places.iter().zip(centres).map(|((step, _), at)| marker(number(&places, *step), at)));
+        for (part, mark) in scene.parts.iter().filter_map(|part| Some((part, self.marks.mark_of(part)?))) {
+            markers.push(text_to("dg-step-words", MARGIN + part.rect.right() - 6.0, top + part.rect.y - 3.0, mark.label(self.lang)));
+        }
         let (legend, bottom) = self.legend(y + MARGIN / 3.0, width);
         let size = Size { w: width + 2.0 * MARGIN, h: bottom + MARGIN };
         let view = format!("0 0 {} {}", n(scene.size.w), n(scene.size.h));

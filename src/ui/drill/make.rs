@@ -8,6 +8,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
+use crate::link::{COMFORTABLE, MOST};
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::drill::answer::solution;
@@ -17,9 +18,11 @@ use crate::ui::drill::strings;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;
 use crate::ui::share::export::saves_drill;
-use crate::ui::share::review::drill_review;
+use crate::ui::share::hiding::use_mask_field;
+use crate::ui::share::hosted_page::hosted_page;
+use crate::ui::share::review::quote_list;
 use crate::ui::share::strings as share;
-use crate::ui::widgets::link_field::{link_field, page_address, whole};
+use crate::ui::widgets::link_field::{copy_link, link_options, link_text, whole};
 use crate::ui::widgets::modal::modal;
 use crate::ui::widgets::prose::prose;
 
@@ -27,33 +30,44 @@ use crate::ui::widgets::prose::prose;
 const PAUSE_MS: u32 = 400;
 
 pub fn drill_overlay(app: &App) -> Html {
-    let made = app.state.told.drill.as_ref();
-    // Offer the link and the files only once they contain the current question.
+    modal(app, "drill", strings::MAKE, html! { <DrillDialog app={app.clone()} /> })
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    app: App,
+}
+
+#[component]
+fn DrillDialog(Props { app }: &Props) -> Html {
+    let (mask_field, is_masking) = use_mask_field(app);
+    // The last drill stays while the next one is made, so that its fields keep the focus.
+    let last = use_mut_ref(|| None::<Rc<Made>>);
+    let told = app.state.told.drill.as_ref();
+    if let Some((_, made)) = told {
+        last.replace(Some(made.clone()));
+    }
     let typed = app.state.drill_question.typed.as_deref().unwrap_or_default();
-    let has_url = page_address().is_some();
-    let content = html! {
-        <>
+    let is_current = !is_masking
+        && app.answerable_run().is_some()
+        && told.is_some_and(|(order, _)| order.question == typed && order.struck == app.state.struck);
+    let made = last.borrow().clone();
+    html! {
+        <div class="share" aria-busy={(!is_current).to_string()}>
             <p>{ app.t(strings::MAKE_WHY) }</p>
-            if let Some((_, made)) = made { { question(app, made) } }
-            { match made.filter(|(question, _)| question == typed) {
-                Some((_, made)) => html! {
-                    <>
-                        if has_url { { link(app, made) } }
-                        <div class="share-files">
-                            { file(app, made, true, strings::PAGE, share::PAGE_WHY) }
-                            { file(app, made, false, strings::FILE, share::FILE_WHY) }
-                        </div>
-                        if !has_url { { link(app, made) } }
-                        <p class="export-said" role="status">if let Some(outcome) = &app.state.exported { { app.p(outcome) } }</p>
-                        { drill_review(app, &made.payload) }
-                        { for_trainer(app, made) }
-                    </>
-                },
-                None => html! { <p class="soft" role="status">{ app.t(share::PACKING) }</p> },
-            } }
-        </>
-    };
-    modal(app, "drill", strings::MAKE, content)
+            if let Some(made) = &made {
+                { question(app, made) }
+                <p>{ app.t(share::DRILL_FACTS) }</p>
+                { quote_list(app, &made.quotes, None) }
+                { mask_field }
+                <fieldset class="share-buttons" disabled={!is_current}>{ buttons(app, made) }</fieldset>
+                <p class="export-said" role="status">if let Some(outcome) = &app.state.exported { { app.p(outcome) } }</p>
+                { for_trainer(app, made) }
+            } else {
+                <p class="soft" role="status">{ app.t(share::PACKING) }</p>
+            }
+        </div>
+    }
 }
 
 fn question(app: &App, made: &Made) -> Html {
@@ -73,17 +87,30 @@ fn question(app: &App, made: &Made) -> Html {
     }
 }
 
-fn link(app: &App, made: &Made) -> Html {
+fn buttons(app: &App, made: &Rc<Made>) -> Html {
     // No language in the link: recipients get their own.
     let address = whole(&Route { payload: Some(made.payload.as_str().into()), ..Route::default() });
-    link_field(app, &address, strings::LINK, strings::FROM_FILE, Html::default())
+    let (length, leads_with_link) = (address.0.len(), address.1 && address.0.len() <= COMFORTABLE);
+    html! {
+        <>
+            <div>
+                if length <= MOST { { copy_link(app, &address, app.t(share::DRILL_MESSAGE), leads_with_link) } }
+                { file(app, made, true, strings::PAGE, (!leads_with_link).then_some("is-primary")) }
+                { file(app, made, false, strings::FILE, None) }
+            </div>
+            if length > COMFORTABLE { <p class="soft">{ app.t(if length > MOST { share::NO_LINK } else { share::TAKE_FILE }) }</p> }
+            if !address.1 && length <= MOST { <p class="soft">{ app.t(strings::FROM_FILE) }</p> }
+            { link_text(app, &address, strings::LINK) }
+            { link_options(app, &address) }
+            { hosted_page(app) }
+        </>
+    }
 }
 
-fn file(app: &App, made: &Rc<Made>, as_page: bool, name: Text, why: Text) -> Html {
+fn file(app: &App, made: &Rc<Made>, as_page: bool, name: Text, class: Option<&'static str>) -> Html {
     html! {
-        <button type="button" class="start-card" onclick={saves_drill(app, made, as_page)}>
-            <span class="start-card-title">{ icon(Glyph::Save) }{ app.t(name) }</span>
-            <span class="soft">{ app.t(why) }</span>
+        <button type="button" class={classes!("button", class)} onclick={saves_drill(app, made, as_page)}>
+            { icon(Glyph::Save) }{ app.t(name) }
         </button>
     }
 }

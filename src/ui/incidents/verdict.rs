@@ -130,7 +130,7 @@ pub fn meta(app: &App, index: usize, incident: &Incident) -> Html {
 pub fn copy_summary(app: &App) -> Html {
     let copied = app.state.copied.as_deref() == Some(COPIED);
     html! {
-        <button type="button" class="link-button verdict-copy" onclick={copies_summary(app, COPIED)}>
+        <button type="button" class="link-button verdict-copy" onclick={copies_summary(app, None, COPIED)}>
             { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
             <span aria-live="polite">{ app.t(if copied { page::COPIED } else { headline_strings::COPY_SUMMARY }) }</span>
         </button>

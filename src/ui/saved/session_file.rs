@@ -103,6 +103,9 @@ pub fn write(state: &AppState) -> String {
         if !state.note.is_empty() {
             line("note", &[&masked(&state.note)]);
         }
+        for key in &state.struck {
+            line("struck", &[key]);
+        }
         if state.hide != HideOptions::default() {
             let HideOptions { addresses, hosts, namespaces, registries } = state.hide;
             line("hide", &[addresses, hosts, namespaces, registries].map(flag));
@@ -234,6 +237,7 @@ impl AppState {
             }
             ["cover", cover] => self.received.cover = Rc::new(Cover::read(cover)),
             ["note", note] => (*note).clone_into(&mut self.note),
+            ["struck", key] => drop(self.struck.insert((*key).to_owned())),
             ["hide", addresses, hosts, namespaces, registries, ..] => {
                 let [addresses, hosts, namespaces, registries] = [addresses, hosts, namespaces, registries].map(|it| !it.is_empty());
                 self.hide = HideOptions { addresses, hosts, namespaces, registries };

@@ -1,4 +1,4 @@
-//! User-facing text of the export menu.
+//! User-facing text of the exports.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
@@ -7,16 +7,11 @@ pub const EXPORT: Text = text!("Export", "导出");
 pub const WHOLE: Text = text!("Whole diagram", "完整图片");
 pub const EDITABLE: Text = text!("Editable diagram", "可编辑的图");
 pub const REPORT: Text = text!("Report", "诊断报告");
-pub const PAPER: Text = text!("Printable diagram and incidents", "图和故障的打印稿");
 pub const PRINT: Text = text!("Print or PDF", "打印或 PDF");
-pub const NOTE: Text = text!(
-    "Created in this browser. The files contain names and lines from your text: check them before you share them.",
-    "文件在本浏览器中生成，其中包含原文里的名称和文本行，转发前请先检查。"
-);
+pub const JSON: Text = text!("Save as JSON, with whole lines", "保存为 JSON（含完整文本行）");
 pub const FAILED: Text = text!(
-    "The browser could not create this image, probably because it is too large. Export as SVG, or zoom in and export the \
-    current view.",
-    "浏览器无法生成这张图片，很可能是尺寸过大。SVG 没有这个限制；也可以放大后只导出可见部分。"
+    "The browser could not create this image, probably because it is too large. Export it as SVG.",
+    "浏览器无法生成这张图片，很可能是尺寸过大。请改为导出 SVG。"
 );
 pub const NOT_COPIED: Text =
     text!("The browser blocked the clipboard. Download the file instead.", "浏览器不允许写入剪贴板，请改为下载文件。");

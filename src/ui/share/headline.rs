@@ -25,7 +25,7 @@ pub fn with_headline(link: &str, lang: Lang) -> String {
 /// It is computed from the payload, so it cannot reveal what was masked or left out.
 fn headline(link: &str, lang: Lang) -> Option<String> {
     let payload = Payload::of_link(link.split_once("#d=")?.1.split('&').next()?).ok()?;
-    let diagnosis = opened(&payload).diagnosis;
-    let incident = diagnosis.incidents.get(Cover::read(&payload.notes).incident_in(&diagnosis).unwrap_or_default())?;
+    let (cover, diagnosis) = (Cover::read(&payload.notes), opened(payload).diagnosis);
+    let incident = diagnosis.incidents.get(cover.incident_in(&diagnosis).unwrap_or_default())?;
     Some(truncate(&incident.headline.get(lang).replace('`', ""), MAX_CHARS))
 }

@@ -17,6 +17,9 @@ use crate::ui::state::msg::Msg;
 pub fn shared_notice(app: &App) -> Html {
     let summary = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| it.understood());
     let Some(((version, _), summary)) = app.state.shared_by.as_ref().zip(summary) else { return Html::default() };
+    if app.state.received.cover.is_private {
+        return html! { <p class="shared-notice" role="note">{ icon(Glyph::Look) }<span>{ app.t(share::NOT_FOR_SHARING) }</span></p> };
+    }
     // Output that the user has added can be newer than the snapshot.
     let time = summary.newest_time.as_deref().filter(|_| app.state.inputs.len() == 1);
     let excerpt = Totals::carried_by(&summary.sources).map(Totals::notice).or_else(|| cut_lines(&summary.sources).map(share::excerpt));

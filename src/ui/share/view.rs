@@ -1,44 +1,46 @@
-//! The share dialog: a note, the link or the files, "Hide names" and the review. All other choices are in one fold.
+//! The share dialog: every quote, then the sender's choices, then the buttons.
 
 use std::rc::Rc;
+use std::time::Duration;
 
+use web_sys::HtmlInputElement;
+use yew::platform::time::sleep;
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::link::cover::CoverDraft;
-use crate::link::excerpt::Detail;
-use crate::link::scope::Scope;
-use crate::link::{COMFORTABLE, Handover};
-use crate::redact::aliases::{AliasKind, HideOptions, Replacement};
+use crate::base::span::Span;
+use crate::link::cover::{CoverDraft, MAX_NOTE_CHARS};
+use crate::link::outgoing::contents::{Contents, Scope};
 use crate::ui::context::App;
-use crate::ui::icons::{Glyph, icon};
 use crate::ui::lesson::strings as lesson;
-use crate::ui::share::additions::{Additions, addition_fields, use_is_typing};
 use crate::ui::share::address::address_with_headline;
-use crate::ui::share::export::saves_file;
-use crate::ui::share::hosted_page::hosted_page;
-use crate::ui::share::review::ShareReview;
+use crate::ui::share::assistant::AssistantButtons;
+use crate::ui::share::buttons::buttons;
+use crate::ui::share::hiding::{hide_names, use_mask_field};
+use crate::ui::share::review::{Facts, quote_list};
 use crate::ui::share::strings as share;
 use crate::ui::shell::notice_strings::CANCEL;
-use crate::ui::state::Overlay;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
+use crate::ui::state::{AppState, Overlay};
 use crate::ui::widgets::fetched::use_fetched;
-use crate::ui::widgets::link_field::{Address, link_options, link_with_copy, page_address};
+use crate::ui::widgets::link_field::{Address, page_address};
 use crate::ui::widgets::modal::modal;
-use crate::ui::worker::sharing::{Sharing, SharingRequest};
+use crate::ui::worker::sharing::{Review, Sharing};
 
-/// Maximum number of replacements listed. The most frequent come first.
-const MAX_REPLACEMENTS: usize = 200;
-
-/// For a longer input, the link to the whole diagnosis is usually too long for a chat, so the open incident is shared by default.
-const MAX_LINES_SHARED_WHOLE: u64 = 1_000;
-
-const INCLUDES_HIDDEN: Text =
-    crate::text!("This includes the hidden incidents of other namespaces.", "分享的内容包含其他命名空间中已隐藏的故障。");
+const TYPING_PAUSE: Duration = Duration::from_millis(300);
+/// An assistant gets the log around the proofs of this many incidents.
+const MAX_INCIDENTS_WITH_LOG: usize = 3;
 
 pub fn share_overlay(app: &App) -> Html {
-    modal(app, "share", share::SHARE, html! { <ShareDialog app={app.clone()} /> })
+    let title = if app.state.overlay == Some(Overlay::Assistant) { share::FOR_ASSISTANT } else { share::SHARE };
+    modal(app, "share", title, html! { <ShareDialog app={app.clone()} /> })
+}
+
+/// A review with the link that it describes.
+pub(super) struct Made {
+    pub review: Review,
+    pub address: Address,
 }
 
 #[derive(Properties, PartialEq)]
@@ -46,114 +48,131 @@ struct Props {
     app: App,
 }
 
-#[function_component]
+#[component]
 fn ShareDialog(Props { app }: &Props) -> Html {
-    let choice = use_state(|| None::<Scope>);
-    let (is_file, is_homework) = (app.state.overlay == Some(Overlay::ShareFile), app.state.view == View::Lesson);
-    let additions = use_state(Additions::default);
-    let is_typing = use_is_typing(&additions.note);
-    let scopes = scopes(app, is_file || is_homework);
-    let scope = choice.or(scopes.first().copied()).unwrap_or_default();
-    let cover = CoverDraft { note: additions.note.clone(), includes_log: additions.includes_log, ..app.state.cover_draft() };
-    let sharing = Sharing { scope, hide: app.state.hide, cover };
+    let (choice, has_log) = (use_state(|| None::<Scope>), use_state(|| false));
+    let (mask_field, is_masking) = use_mask_field(app);
+    let is_typing = use_is_typing(&app.state.note) || is_masking;
+    let (scopes, is_homework) = (scopes(&app.state), app.state.view == View::Lesson);
+    let scope = choice.filter(|chosen| scopes.contains(chosen)).or(scopes.first().copied()).unwrap_or_default();
+    let logs = chosen_logs(&app.state, scope);
+    let mut sharing = sharing(&app.state, scope);
+    sharing.contents.around = logs.iter().copied().filter(|_| *has_log).collect();
     // While an analysis runs, the worker may lack a mask that was just added.
     let run = app.answerable_run().filter(|_| !is_typing);
     let fetching = app.clone();
-    let key = (run, sharing.clone(), is_file, page_address(), app.state.route());
-    let made = use_fetched(key, move |(run, sharing, ..)| async move {
+    let made = use_fetched((run, sharing.clone(), page_address(), app.state.route()), move |(run, sharing, ..)| async move {
         run?;
-        make(&fetching, sharing, is_file).await
+        let review = fetching.services.client.review(sharing).await.ok()?;
+        Some(Made { address: address_with_headline(&fetching, &review.link).await, review })
     });
-    let shared = made.as_deref().map(|made| made.shared.clone());
-    let address = made.as_deref().and_then(|made| made.address.as_ref());
-    // Files have no size limit, so they are not cut down to one incident.
-    let of_files = Sharing { scope: if scope == Scope::Everything { scope } else { Scope::Needed }, ..sharing };
-    // Without an address, a link opens only for someone who has Porthole already.
-    let leads_with_page = !is_file && page_address().is_none();
-    let needs_files = is_file || address.is_some_and(|(link, _)| link.len() > COMFORTABLE);
-    let link = html! {
-        if let Some(shared) = &shared { { result(app, shared, address, scope) } } else { { progress(app, run.is_some()) } }
-    };
-    let why = if is_homework {
-        lesson::FOR_ALL_WHY
-    } else if leads_with_page {
-        share::PAGE_FIRST
-    } else {
-        share::LINK_WHY
+    // The last list stays while the next one is made, so that a struck quote keeps the focus.
+    let last = use_mut_ref(|| None::<Rc<Made>>);
+    if made.is_some() {
+        last.borrow_mut().clone_from(&made);
+    }
+    let shown = last.borrow().clone();
+    let toggle_log = {
+        let has_log = has_log.clone();
+        move |_| has_log.set(!*has_log)
     };
     html! {
-        <>
-            if !is_file { <p>{ app.t(why) }</p> }
-            if !is_homework { { addition_fields(app, &additions) } }
-            { hide_names(app) }
-            <div class="share-result">
-                if leads_with_page {
-                    { page_first(app, &of_files) }
-                    if let Some(shared) = &shared { { losses(app, shared) } }
-                    <details class="share-instead">
-                        <summary>{ app.t(share::LINK_INSTEAD) }</summary>
-                        <div class="share-result">{ link }{ hosted_page(app) }</div>
-                    </details>
-                } else {
-                    { link }
-                    if needs_files { { files(app, &of_files, true) } }
-                }
-                if app.state.hidden_incidents() > 0 && !matches!(scope, Scope::Incident(_)) {
-                    <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(INCLUDES_HIDDEN) }</span></p>
-                }
+        <div class="share" aria-busy={made.is_none().to_string()}>
+            if is_homework { <p>{ app.t(lesson::FOR_ALL_WHY) }</p> }
+            if let Some(shown) = &shown {
+                <Facts app={app.clone()} sharing={sharing.clone()} sentence={facts_sentence(app, &shown.review, scope)} run={run} />
+                if scope != Scope::Everything { { quote_list(app, &shown.review.quotes, Some(outcome(app, made.as_deref(), run.is_some()))) } }
+            } else {
+                { progress(app, run.is_some()) }
+            }
+            if !is_homework && scope != Scope::Assistant { { note_field(app) } }
+            <div class="share-choices">
+                { hide_names(app) }
+                if !logs.is_empty() { <label><input type="checkbox" checked={*has_log} onchange={toggle_log} />{ app.t(share::LOG_LINES) }</label> }
+                if scopes.len() > 1 { { scope_choice(app, &scopes, scope, choice.setter()) } }
             </div>
-            <h3>{ app.t(share::REVIEW) }</h3>
-            <ShareReview app={app.clone()} shared={shared.clone()} files={of_files.clone()} />
-            <details class="share-more">
-                <summary>{ app.t(share::MORE_OPTIONS) }</summary>
-                <div>
-                    { scope_choice(app, &scopes, scope, &choice.setter()) }
-                    <div class="share-result">
-                        if let Some(address) = address { { link_options(app, address) } }
-                        if !is_file && !leads_with_page { { hosted_page(app) } }
-                    </div>
-                    <div class="share-result">if !needs_files || leads_with_page { <h3>{ app.t(share::FILES) }</h3>{ files(app, &of_files, !leads_with_page) } }</div>
-                    <h3>{ app.t(share::HIDDEN) }</h3>
-                    { hiding(app) }
-                    if let Some(shared) = &shared { { replaced(app, shared) } }
-                </div>
-            </details>
-            <p class="export-said" role="status">
-                if let Some(outcome) = &app.state.exported { { app.p(outcome) } }
-            </p>
-        </>
+            { mask_field }
+            if scope == Scope::Assistant {
+                <AssistantButtons app={app.clone()} sharing={sharing} run={run.filter(|_| made.is_some())} />
+            } else {
+                { buttons(app, &sharing, shown.as_deref(), made.is_some()) }
+            }
+            <p class="export-said" role="status">if let Some(outcome) = &app.state.exported { { app.p(outcome) } }</p>
+        </div>
     }
 }
 
-/// The choices, the default first. A file and the link of a lesson must carry the whole cluster.
-fn scopes(app: &App, needs_cluster: bool) -> Vec<Scope> {
-    let usual = app.state.analysis.as_ref().map(|analysis| Scope::usual(&analysis.brief.diagnosis));
-    if let Some(earlier @ Scope::Incident(_)) = usual.filter(|_| !needs_cluster) {
-        return vec![earlier, Scope::Needed, Scope::Everything];
+/// The sender's choices that are part of the page's state.
+pub(super) fn sharing(state: &AppState, scope: Scope) -> Sharing {
+    // Homework has no cover and no filter, because the place could give the answer away.
+    let homework = (state.view == View::Lesson).then(|| state.homework.question_set().seed);
+    let cover = CoverDraft { note: state.note.clone(), incident: state.shown_incident().map_or(0, |(at, _)| at), log: state.log };
+    let is_filtered = homework.is_none() && state.beside.is_empty() && state.whatif.is_none() && scope != Scope::Everything;
+    Sharing {
+        contents: Contents { scope, namespace: state.incident_filter().filter(|_| is_filtered).map(str::to_owned), around: Vec::new() },
+        homework,
+        struck: state.struck.clone(),
+        hide: state.hide,
+        cover: if homework.is_some() { CoverDraft::default() } else { cover },
     }
-    let Some((at, _)) = app.state.shown_incident().filter(|_| !needs_cluster) else { return vec![Scope::Needed, Scope::Everything] };
-    let sources = app.state.analysis.iter().flat_map(|analysis| analysis.brief.sources.iter());
-    if sources.map(|source| u64::from(source.lines)).sum::<u64>() > MAX_LINES_SHARED_WHOLE {
-        vec![Scope::Incident(at), Scope::Needed, Scope::Everything]
+}
+
+/// The choices, the default first.
+fn scopes(state: &AppState) -> Vec<Scope> {
+    if state.overlay == Some(Overlay::Assistant) {
+        return vec![Scope::Assistant];
+    }
+    let has_past = state.analysis.as_ref().is_some_and(|analysis| analysis.brief.diagnosis.leading_past_incident().is_some());
+    let incident = state.shown_incident().map(|(at, _)| at).or((has_past && state.incident_count() == 0).then_some(0)).map(Scope::Incident);
+    // A lesson, a simulation and a comparison need the whole cluster. A reply keeps all that was received.
+    let needs_cluster = state.view == View::Lesson || state.whatif.is_some() || !state.beside.is_empty();
+    match incident.filter(|_| !needs_cluster) {
+        Some(incident) if state.shared_by.is_some() && !state.received.cover.is_private => vec![Scope::Needed, incident, Scope::Everything],
+        Some(incident) => vec![incident, Scope::Needed, Scope::Everything],
+        None => vec![Scope::Needed, Scope::Everything],
+    }
+}
+
+/// The log lines whose neighbours the sender can add.
+fn chosen_logs(state: &AppState, scope: Scope) -> Vec<Span> {
+    let Some(analysis) = state.analysis.as_ref().filter(|_| scope == Scope::Assistant) else {
+        return state.log.into_iter().filter(|_| scope != Scope::Everything && state.view != View::Lesson).collect();
+    };
+    let diagnosis = &analysis.brief.diagnosis;
+    let roots = diagnosis.incidents.iter().filter_map(|incident| diagnosis.findings.get(incident.root));
+    let proofs = roots.filter_map(|root| root.evidence.iter().next()).chain(diagnosis.unexplained.iter().map(|error| &error.evidence));
+    proofs.map(|proof| proof.span).take(MAX_INCIDENTS_WITH_LOG).collect()
+}
+
+#[hook]
+pub(super) fn use_is_typing(text: &str) -> bool {
+    let pause = use_fetched(text.to_owned(), |_| async {
+        sleep(TYPING_PAUSE).await;
+        Some(())
+    });
+    !text.is_empty() && pause.is_none()
+}
+
+fn facts_sentence(app: &App, review: &Review, scope: Scope) -> AttrValue {
+    if scope == Scope::Everything {
+        app.t(share::EVERYTHING_WARNING).into()
     } else {
-        vec![Scope::Needed, Scope::Incident(at), Scope::Everything]
+        app.p(&share::facts(&review.facts, review.quotes.len()))
     }
 }
 
-struct Made {
-    shared: Rc<Handover>,
-    /// `None` for a file.
-    address: Option<Address>,
+/// Whether the diagnosis survives the sender's choices.
+fn outcome(app: &App, made: Option<&Made>, can_cancel: bool) -> Html {
+    let Some(Made { review, .. }) = made else { return progress(app, can_cancel) };
+    html! {
+        <p class={classes!("share-outcome", review.differs.then_some("is-different"))} role="status">
+            { if review.differs { "! " } else { "✓ " } }{ app.t(if review.differs { share::DIFFERS } else { share::SAME }) }
+            if let Some(headline) = &review.reduced_headline { { " " }{ app.p(&share::reduced_headline(headline)) } }
+        </p>
+    }
 }
 
-async fn make(app: &App, sharing: Sharing, is_file: bool) -> Option<Made> {
-    let request = if is_file { SharingRequest::File(sharing) } else { SharingRequest::Link(sharing) };
-    let shared = Rc::new(app.services.client.handover(request).await.ok()?);
-    let address = if is_file { None } else { Some(address_with_headline(app, &shared).await) };
-    Some(Made { shared, address })
-}
-
-/// The number of analyses that a link needs is not known in advance, so the bar has no value.
+/// The number of analyses that a share needs is not known in advance, so the bar has no value.
 fn progress(app: &App, can_cancel: bool) -> Html {
     let cancelling = app.clone();
     // A busy worker receives no messages. A new one reads the inputs again.
@@ -166,140 +185,35 @@ fn progress(app: &App, can_cancel: bool) -> Html {
         <div class="share-waiting">
             <p class="soft" role="status">{ app.t(share::PACKING) }</p>
             <progress aria-label={app.t(share::PACKING)} />
-            <button type="button" class="button" disabled={!can_cancel} onclick={cancel}>{ app.t(CANCEL) }</button>
+            <button type="button" class="link-button" disabled={!can_cancel} onclick={cancel}>{ app.t(CANCEL) }</button>
         </div>
     }
 }
 
-fn scope_choice(app: &App, scopes: &[Scope], chosen: Scope, choose: &UseStateSetter<Option<Scope>>) -> Html {
-    let option = |scope: Scope| {
-        let name = match scope {
-            Scope::Needed => share::WHOLE_DIAGNOSIS,
+fn note_field(app: &App) -> Html {
+    let typing = app.clone();
+    let oninput = move |event: InputEvent| typing.send(Msg::Note(event.target_unchecked_into::<HtmlInputElement>().value()));
+    html! {
+        <input class="share-note" aria-label={app.t(share::NOTE)} placeholder={app.t(share::NOTE_EXAMPLE)} autocomplete="off"
+            maxlength={MAX_NOTE_CHARS.to_string()} value={app.state.note.clone()} {oninput} />
+    }
+}
+
+fn scope_choice(app: &App, scopes: &[Scope], chosen: Scope, choose: UseStateSetter<Option<Scope>>) -> Html {
+    let name = |scope: Scope| -> Text {
+        match scope {
             Scope::Incident(_) => share::THIS_INCIDENT,
             Scope::Everything => share::EVERYTHING,
-        };
-        let choose = choose.clone();
-        let onchange = Callback::from(move |_: Event| choose.set(Some(scope)));
-        html! { <label key={name.en()}><input type="radio" name="share-scope" checked={scope == chosen} {onchange} />{ app.t(name) }</label> }
+            _ if sharing(&app.state, scope).contents.namespace.is_some() => share::THIS_NAMESPACE,
+            _ if !app.state.beside.is_empty() => share::COMPARISON,
+            _ => share::WHOLE_DIAGNOSIS,
+        }
     };
-    html! {
-        <>
-            <div class="share-hide" role="radiogroup" aria-label={app.t(share::SCOPE)}>{ for scopes.iter().copied().map(option) }</div>
-            if chosen == Scope::Everything {
-                <p class="source-problem" role="alert">{ icon(Glyph::Look) }<span>{ app.t(share::EVERYTHING_WARNING) }</span></p>
-            }
-        </>
-    }
-}
-
-/// The link, if there is one, and what its recipient will not see.
-fn result(app: &App, shared: &Handover, address: Option<&Address>, scope: Scope) -> Html {
-    let detail = match shared.detail {
-        Detail::Whole => None,
-        Detail::ReportSummary => Some(share::BRIEF),
-        Detail::Incidents if scope == Scope::Needed => Some(share::INCIDENTS),
-        Detail::Incidents => Some(share::ONE_INCIDENT),
+    let option = |(at, scope): (usize, &Scope)| html! { <option value={at.to_string()} selected={*scope == chosen}>{ app.t(name(*scope)) }</option> };
+    let all = scopes.to_vec();
+    // A select element has the same `value` property as an input element.
+    let onchange = move |event: Event| {
+        choose.set(event.target_unchecked_into::<HtmlInputElement>().value().parse().ok().and_then(|at: usize| all.get(at).copied()));
     };
-    let is_in_fold = address.is_some_and(|(_, is_url)| !is_url);
-    let detail = html! {
-        <>
-            if let Some(text) = detail { <p class="soft">{ app.t(text) }</p> }
-            if !is_in_fold { { losses(app, shared) } }
-        </>
-    };
-    let Some(address) = address else { return detail };
-    let without_url = if app.state.view == View::Lesson { share::HOMEWORK_FROM_FILE } else { share::FROM_FILE };
-    link_with_copy(app, address, share::LINK, without_url, detail)
-}
-
-/// The warnings that apply to a link and to a file.
-fn losses(app: &App, shared: &Handover) -> Html {
-    html! {
-        <>
-            if shared.differs { <p class="soft" role="alert">{ app.t(share::DIFFERS) }</p> }
-            if let Some(headline) = &shared.reduced_headline { <p class="soft" role="alert">{ app.p(&share::reduced_headline(headline)) }</p> }
-        </>
-    }
-}
-
-/// One checkbox for all switches of [`hiding`].
-fn hide_names(app: &App) -> Html {
-    let all = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
-    let is_on = app.state.hide == all;
-    let onchange = app.on(Msg::Hide(if is_on { HideOptions::default() } else { all }));
-    html! {
-        <div class="share-hide">
-            <label><input type="checkbox" checked={is_on} {onchange} />{ app.t(share::HIDE_NAMES) }<span class="soft">{ app.t(share::HIDE_NAMES_WHY) }</span></label>
-            if app.state.hide.addresses { <span class="soft">{ app.t(share::DEFAULT_ADDRESSES) }</span> }
-        </div>
-    }
-}
-
-/// The checkboxes for what is masked in links, files and exports.
-pub fn hiding(app: &App) -> Html {
-    let hide = app.state.hide;
-    let switches = [
-        (share::ADDRESSES, hide.addresses, HideOptions { addresses: !hide.addresses, ..hide }),
-        (share::HOSTS, hide.hosts, HideOptions { hosts: !hide.hosts, ..hide }),
-        (share::NAMESPACES, hide.namespaces, HideOptions { namespaces: !hide.namespaces, ..hide }),
-        (share::REGISTRIES, hide.registries, HideOptions { registries: !hide.registries, ..hide }),
-    ];
-    html! {
-        <div class="share-hide" role="group" aria-label={app.t(share::HIDDEN)}>
-            <label><input type="checkbox" checked=true disabled=true />{ app.t(share::SECRETS) }</label>
-            { for switches.map(|(name, on, next)| html! {
-                <label><input type="checkbox" checked={on} onchange={app.on(Msg::Hide(next))} />{ app.t(name) }</label>
-            }) }
-        </div>
-    }
-}
-
-/// The table of masked values and their replacements.
-fn replaced(app: &App, shared: &Handover) -> Html {
-    if shared.replaced.is_empty() {
-        return Html::default();
-    }
-    let row = |it: &Replacement| {
-        let was = match it.kind {
-            AliasKind::Secret(kind) => app.p(&kind.count_phrase(it.count)),
-            _ => AttrValue::from(it.was.clone()),
-        };
-        html! { <tr><td>{ was }</td><td>{ "→ " }{ &it.is }</td><td>{ "×" }{ it.count }</td></tr> }
-    };
-    html! {
-        <details class="share-replaced">
-            <summary>{ app.t(share::REPLACED) }<span class="count">{ shared.replaced.len() }</span></summary>
-            <div><table><tbody>{ for shared.replaced.iter().take(MAX_REPLACEMENTS).map(row) }</tbody></table></div>
-        </details>
-    }
-}
-
-fn page_name(app: &App) -> Text {
-    if app.state.view == View::Lesson { share::HOMEWORK_PAGE } else { share::PAGE }
-}
-
-fn page_first(app: &App, sharing: &Sharing) -> Html {
-    html! {
-        <button type="button" class="button is-primary share-page" onclick={saves_file(app, true, sharing.clone())}>
-            { icon(Glyph::Save) }{ app.t(page_name(app)) }
-        </button>
-    }
-}
-
-fn files(app: &App, sharing: &Sharing, has_page: bool) -> Html {
-    html! {
-        <div class="share-files">
-            if has_page { { file(app, true, sharing, page_name(app), share::PAGE_WHY) } }
-            { file(app, false, sharing, share::FILE, share::FILE_WHY) }
-        </div>
-    }
-}
-
-fn file(app: &App, as_page: bool, sharing: &Sharing, name: Text, why: Text) -> Html {
-    html! {
-        <button type="button" class="start-card" onclick={saves_file(app, as_page, sharing.clone())}>
-            <span class="start-card-title">{ icon(Glyph::Save) }{ app.t(name) }</span>
-            <span class="soft">{ app.t(why) }</span>
-        </button>
-    }
+    html! { <select aria-label={app.t(share::SCOPE)} {onchange}>{ for scopes.iter().enumerate().map(option) }</select> }
 }

@@ -66,7 +66,7 @@ pub fn page(app: &App) -> Html {
             { match app.state.overlay {
                 Some(Overlay::Keys) => keys_overlay(app),
                 Some(Overlay::Add) => add_overlay(app),
-                Some(Overlay::Share | Overlay::ShareFile) => share_overlay(app),
+                Some(Overlay::Share | Overlay::Assistant) => share_overlay(app),
                 Some(Overlay::Saved) => saved_overlay(app),
                 Some(Overlay::Compare) => compare_overlay(app),
                 Some(Overlay::About) => about_overlay(app),

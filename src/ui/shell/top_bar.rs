@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::base::i18n::Lang;
 use crate::export::about;
-use crate::text;
 use crate::ui::compare::strings as compared;
 use crate::ui::context::App;
 use crate::ui::drill::strings as drill;
@@ -12,7 +11,8 @@ use crate::ui::icons::{Glyph, icon, logo};
 use crate::ui::lesson::journey::journey_buttons;
 use crate::ui::reference::strings as reference;
 use crate::ui::saved::strings as saved;
-use crate::ui::share::export_menu::{editable_exports, export_panel};
+use crate::ui::share::export::saves_json;
+use crate::ui::share::export_strings;
 use crate::ui::share::strings as share;
 use crate::ui::shell::strings as page;
 use crate::ui::sources::chips::{chips, input_count};
@@ -24,7 +24,6 @@ use crate::ui::state::view::View;
 use crate::ui::theme::Theme;
 use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::whatif::view::way_in;
-use crate::ui::widgets::link_field::page_address;
 use crate::ui::widgets::menu::{Menu, item};
 use crate::ui::worker::report_summary::ReportSummary;
 
@@ -43,7 +42,11 @@ pub fn top_bar(app: &App) -> Html {
                 </button>
             }
             <span class="top-gap"></span>
-            if summary.is_some() { { share_menu(app) } }
+            if summary.is_some() {
+                <button type="button" id="share" class="button is-quiet" title={app.t(share::SHARE)} onclick={open(app, Overlay::Share)}>
+                    { icon(Glyph::Share) }<span class="label">{ app.t(share::SHARE) }</span>
+                </button>
+            }
             if !plays { { learn_menu(app, summary) } }
             <a class="button is-quiet" href="#ref=" title={app.t(reference::REFERENCE)}>
                 { icon(Glyph::Book) }<span class="label">{ app.t(reference::REFERENCE) }</span>
@@ -51,6 +54,13 @@ pub fn top_bar(app: &App) -> Html {
             { language_button(app) }
             { more_menu(app, summary.is_some()) }
         </header>
+    }
+}
+
+fn print() {
+    if let Some(window) = web_sys::window() {
+        // This fails in a frame that is not allowed to print.
+        let _ = window.print();
     }
 }
 
@@ -64,17 +74,6 @@ fn outputs_menu(app: &App) -> Html {
             { chips(app) }
             if app.state.analysis.is_some() { { item(Glyph::Text, app.t(page::YOUR_TEXT), app.on(Msg::Open(0, None))) } }
             { item(Glyph::Bin, app.t(page::CLEAR), app.on(Msg::Clear)) }
-        </Menu>
-    }
-}
-
-fn share_menu(app: &App) -> Html {
-    let first = if page_address().is_some() { page::SHARE_LINK } else { text!("Share a page or a link", "分享网页或链接") };
-    html! {
-        <Menu id="export" glyph={Glyph::Share} label={app.t(share::SHARE)}>
-            { item(Glyph::Share, app.t(first), open(app, Overlay::Share)) }
-            { item(Glyph::Save, app.t(text!("Share a file", "分享文件")), open(app, Overlay::ShareFile)) }
-            { export_panel(app) }
         </Menu>
     }
 }
@@ -113,7 +112,8 @@ fn more_menu(app: &App, has_diagnosis: bool) -> Html {
             { item(Glyph::Bookmark, app.t(saved::SAVED_SESSIONS), open(app, Overlay::Saved)) }
             if has_diagnosis {
                 { item(Glyph::Half, app.t(compared::COMPARE), open(app, Overlay::Compare)) }
-                { editable_exports(app) }
+                { item(Glyph::Text, app.t(export_strings::PRINT), Callback::from(|_| print())) }
+                { item(Glyph::Save, app.t(export_strings::JSON), saves_json(app)) }
             }
             // The menu stays open, because reaching a theme can take two clicks.
             <div class="keeps-menu">{ item(glyph, app.t(theme), app.on(Msg::Theme(app.state.theme.next()))) }</div>

@@ -16,6 +16,7 @@ use crate::ui::context::App;
 use crate::ui::drill::effects::play_payload;
 use crate::ui::input::{Input, Origin};
 use crate::ui::route::Route;
+use crate::ui::share::comparison::second_side;
 use crate::ui::share::homework;
 use crate::ui::state::Overlay;
 use crate::ui::state::msg::{Msg, Opened};
@@ -108,8 +109,15 @@ fn open(app: &App, payload: &Rc<str>, route: Route, is_in_address: bool) {
         return play_payload(app, payload);
     }
     let decoded = Payload::of_link(payload).unwrap_or_default();
+    let is_open = is_in_address && app.state.shared_by.as_ref().is_some_and(|(_, open)| open.as_ref() == Some(payload));
     let notes = Notes::read(&decoded.notes, NAME);
     app.send(Msg::Opened(Box::new(Opened { input: keep_payload(app, payload), payload: is_in_address.then(|| payload.clone()), notes })));
     app.send(Msg::Cover(Rc::new(Cover::read(&decoded.notes))));
+    if let Some((second, is_turned)) = second_side(&decoded).filter(|_| !is_open) {
+        app.send(Msg::Compare(vec![keep_payload(app, second)]));
+        if is_turned {
+            app.send(Msg::Turn);
+        }
+    }
     app.send(Msg::Routed(homework::route(&decoded).unwrap_or(route)));
 }

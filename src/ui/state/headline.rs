@@ -41,7 +41,7 @@ impl AppState {
             || diagnosis.incidents.get(at).is_some_and(|incident| diagnosis.concerns(incident, namespace))
     }
 
-    fn incident_count(&self) -> usize {
+    pub(crate) fn incident_count(&self) -> usize {
         self.analysis.as_ref().map_or(0, |analysis| analysis.brief.diagnosis.incidents.len())
     }
 

@@ -50,6 +50,8 @@ pub enum Msg {
     Hide(HideOptions),
     /// Sets the sender's note for a share.
     Note(String),
+    /// Strikes out the quote with this key, or restores it.
+    Strike(String),
     /// Removes the inputs with these ids.
     Remove(Vec<u32>),
     /// Removes all inputs.

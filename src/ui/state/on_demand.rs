@@ -17,6 +17,7 @@ use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Overlay, Run};
+use crate::ui::worker::sharing::DrillOrder;
 use crate::whatif::Course;
 use crate::whatif::failure::Failure;
 
@@ -46,8 +47,8 @@ pub struct Answers {
     pub found: Option<(String, Rc<Set<ObjectRef>>)>,
     /// Rows of the table.
     pub rows: Option<(RowsRequest, Rc<Rows>)>,
-    /// A drill made from this cluster, with its question.
-    pub drill: Option<(String, Rc<Made>)>,
+    /// A drill made from this cluster, with the choices for it.
+    pub drill: Option<(DrillOrder, Rc<Made>)>,
 }
 
 /// The details that the page needs and has not received yet.
@@ -71,8 +72,7 @@ pub struct Queries {
     pub find: Option<String>,
     /// Rows of the table.
     pub rows: Option<RowsRequest>,
-    /// The question for a drill.
-    pub drill: Option<String>,
+    pub drill: Option<DrillOrder>,
 }
 
 impl AppState {
@@ -89,8 +89,9 @@ impl AppState {
             find: self.query().filter(|it| self.told.found.as_ref().is_none_or(|(of, _)| of != it)).map(str::to_owned),
             picture: self.layout_request().filter(|it| self.told.picture.as_ref().is_none_or(|(of, _)| of != it)),
             diagram: self.diagram_request().filter(|it| self.told.diagram.as_ref().is_none_or(|(of, _)| of != it)),
-            drill: Some(self.drill_question.settled.clone())
-                .filter(|it| self.overlay == Some(Overlay::Drill) && self.told.drill.as_ref().is_none_or(|(of, _)| of != it)),
+            drill: (self.overlay == Some(Overlay::Drill))
+                .then(|| DrillOrder { question: self.drill_question.settled.clone(), struck: self.struck.clone() })
+                .filter(|it| self.told.drill.as_ref().is_none_or(|(of, _)| of != it)),
             rows: self.rows_request().filter(|it| self.told.rows.as_ref().is_none_or(|(of, _)| of != it)),
         }
     }

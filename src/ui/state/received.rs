@@ -1,4 +1,4 @@
-//! The cover of a received diagnosis, and the draft of the next one.
+//! The cover of a received diagnosis.
 
 use std::rc::Rc;
 
@@ -32,23 +32,5 @@ impl AppState {
 
     pub(super) fn show_shared_log(&mut self, is_open: bool) {
         (self.received.is_log_open, self.log, self.drawer) = (is_open, None, None);
-    }
-
-    /// Homework has no cover, because the place could give the answer away.
-    #[cfg(feature = "web")]
-    pub(crate) fn cover_draft(&self) -> crate::link::cover::CoverDraft {
-        use crate::link::cover::CoverDraft;
-        use crate::ui::input::Origin;
-        use crate::ui::state::view::View;
-
-        let Some(analysis) = self.analysis.as_ref().filter(|_| self.view != View::Lesson) else { return CoverDraft::default() };
-        let is_own = |source: &str| self.inputs.iter().any(|input| input.origin != Origin::Shared && input.contains_source(source));
-        let added = analysis.brief.sources.iter().enumerate().filter(|(_, source)| self.shared_by.is_some() && is_own(&source.name));
-        CoverDraft {
-            incident: self.shown_incident().map_or(0, |(at, _)| at),
-            log: self.log,
-            added: added.map(|(at, _)| at).collect(),
-            ..CoverDraft::default()
-        }
     }
 }

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -14,10 +13,9 @@ use crate::ui::context::{App, storage};
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;
 use crate::ui::share::headline::{MAX_MAIL_LEN, MAX_QR_LEN};
-use crate::ui::share::hosted_page::hosted_page;
-use crate::ui::share::message::CopyLink;
 use crate::ui::share::strings as share;
 use crate::ui::shell::strings as page;
+use crate::ui::widgets::clipboard::copies;
 
 /// A link, and whether it is a full URL that others can open.
 pub type Address = (Rc<str>, bool);
@@ -36,31 +34,22 @@ pub(crate) fn page_address() -> Option<String> {
     page_url(&web_sys::window()?.location().href().ok()?).ok().filter(|own| !is_loopback(own))
 }
 
-/// The link field. `without` is shown if the link is only a fragment, and `detail` describes what the link contains.
-pub fn link_field(app: &App, address: &Address, name: Text, without: Text, detail: Html) -> Html {
-    html! { <>{ link_with_copy(app, address, name, without, detail) }{ link_options(app, address) }{ hosted_page(app) }</> }
+/// The link, to read and to select.
+pub(crate) fn link_text(app: &App, (address, _): &Address, name: Text) -> Html {
+    let select = |event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select();
+    html! { if address.len() <= MOST { <textarea class="share-link" readonly=true rows="3" aria-label={app.t(name)} onfocus={select} value={address.to_string()} /> } }
 }
 
-/// The link and its button, or why there is none.
-pub(crate) fn link_with_copy(app: &App, (address, opens): &Address, name: Text, without: Text, detail: Html) -> Html {
-    if address.len() > MOST {
-        return html! { <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(share::NO_LINK) }</span></p> };
-    }
-    let all = Callback::from(|event: FocusEvent| {
-        if let Some(field) = event.target().and_then(|it| it.dyn_into::<HtmlTextAreaElement>().ok()) {
-            field.select();
-        }
-    });
+/// Copies a link below the lines that say what it is and how to open it.
+pub(crate) fn copy_link(app: &App, (link, is_url): &Address, first_line: &str, is_primary: bool) -> Html {
+    let instruction = if *is_url { String::new() } else { format!("{}\n", app.t(share::PASTE_MESSAGE)) };
+    let message: Rc<str> = format!("{first_line}\n{instruction}{link}").into();
+    let is_copied = app.state.copied.as_ref() == Some(&message);
     html! {
-        <>
-            <div class="share-link">
-                <textarea readonly=true rows="3" aria-label={app.t(name)} onfocus={all} value={address.to_string()} />
-                <CopyLink app={app.clone()} address={(address.clone(), *opens)} />
-            </div>
-            if !opens { <p class="soft">{ app.t(without) }</p> }
-            { detail }
-            if address.len() > COMFORTABLE { <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(share::TAKE_FILE) }</span></p> }
-        </>
+        <button type="button" class={classes!("button", is_primary.then_some("is-primary"))} onclick={copies(app, message)}>
+            { icon(if is_copied { Glyph::Ok } else { Glyph::Copy }) }
+            <span aria-live="polite">{ app.t(if is_copied { page::COPIED } else { share::COPY_LINK }) }</span>
+        </button>
     }
 }
 

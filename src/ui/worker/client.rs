@@ -51,7 +51,7 @@ struct Inner {
     inputs: Option<Vec<u32>>,
     /// The ids of the inputs on the second side of a comparison.
     compared_inputs: Vec<u32>,
-    /// The text to mask in everything that is shared. It is kept outside the page's state, so it is never stored.
+    /// The text to mask in everything that is shared.
     masks: Masks,
     on_progress: Option<Callback<(u64, u64)>>,
     /// The run whose result the worker has rebuilt after a later run was cancelled.

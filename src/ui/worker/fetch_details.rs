@@ -102,8 +102,8 @@ pub async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers,
     if let Some(request) = &wanted.rows {
         answers.rows = Some((request.clone(), Rc::new(client.rows(request).await?)));
     }
-    if let Some(question) = &wanted.drill {
-        answers.drill = Some((question.clone(), Rc::new(client.make_drill(question).await?)));
+    if let Some(order) = &wanted.drill {
+        answers.drill = Some((order.clone(), Rc::new(client.make_drill(order).await?)));
     }
     Ok(answers)
 }

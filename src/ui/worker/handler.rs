@@ -74,9 +74,7 @@ impl Handler {
                 Some(Response::Done)
             }
             Request::MaskCounts => Some(Response::MaskCounts(state.mask_counts())),
-            Request::Report { as_json, lang } => state.report(as_json, lang).map(Response::Text),
-            Request::Summary { incident, lang, hide, link } => state.summary(incident, lang, hide, &link).map(Response::Text),
-            #[cfg(feature = "internal")]
+            Request::Json { lang } => state.json(lang).map(Response::Text),
             Request::Sharing(request) => state.answer_sharing(&request),
             #[cfg(feature = "web")]
             Request::Log(request) => state.log_page(&request).map(Response::Log),
@@ -84,8 +82,6 @@ impl Handler {
             Request::Journey(subject, failures) => {
                 state.report.as_ref().map(|report| Response::Journey(journey(report, subject, &failures)))
             }
-            Request::Disguise { text, hide } => state.disguise(&text, hide).map(Response::Text),
-            Request::MakeDrill { question } => state.make_drill(&question).map(Response::MadeDrill),
             Request::OpenDrill { payload } => Some(Response::OpenedDrill(player.open(&payload))),
             Request::RunDrillCommand { payload, command } => Some(Response::DrillReply(player.ask(&payload, &command))),
             Request::CompleteDrillCommand { payload, command } => Some(Response::Completions(player.complete(&payload, &command))),

@@ -1,7 +1,9 @@
 //! A copy of the inputs with the user's masks applied, for sharing.
 
+use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::link::cover::CoverDraft;
+use crate::link::outgoing::contents::{Contents, Scope};
 use crate::redact::masks::Masks;
 use crate::report::Report;
 use crate::session::Session;
@@ -25,23 +27,34 @@ impl MaskedCopy {
         Self { session, report: masked, counts }
     }
 
-    /// A draft for the original report, as one for this copy, which lacks the sources that could not be read.
+    /// A draft for the original report, as one for this copy.
     pub fn cover(&self, original: &Report, draft: &CoverDraft, masks: &Masks) -> CoverDraft {
-        let source = |at: usize| {
-            let name = masks.apply(&original.sources.get(at)?.name);
-            self.report.sources.iter().position(|source| source.name == name)
-        };
+        let log = draft.log.and_then(|line| self.line(original, line, masks));
+        CoverDraft { incident: self.incident(original, draft.incident, masks), log, note: draft.note.clone() }
+    }
+
+    pub fn contents(&self, original: &Report, contents: &Contents, masks: &Masks) -> Contents {
+        Contents {
+            scope: if let Scope::Incident(at) = contents.scope {
+                Scope::Incident(self.incident(original, at, masks))
+            } else {
+                contents.scope
+            },
+            namespace: contents.namespace.as_deref().map(|name| masks.apply(name).into_owned()),
+            around: contents.around.iter().filter_map(|line| self.line(original, *line, masks)).collect(),
+        }
+    }
+
+    /// This copy lacks the sources that could not be read.
+    fn line(&self, original: &Report, mut line: Span, masks: &Masks) -> Option<Span> {
         let first = self.session.first;
-        let log = draft.log.and_then(|mut line| {
-            line.source.0 = first + u32::try_from(source(line.source.0.checked_sub(first)? as usize)?).ok()?;
-            Some(line)
-        });
-        let added = draft.added.iter().copied().filter_map(source).collect();
-        CoverDraft { incident: self.incident(original, draft.incident, masks), log, added, ..draft.clone() }
+        let name = masks.apply(&original.sources.get(line.source.0.checked_sub(first)? as usize)?.name);
+        line.source.0 = first + u32::try_from(self.report.sources.iter().position(|source| source.name == name)?).ok()?;
+        Some(line)
     }
 
     /// The index of an incident of the original report in this one. Incidents of equal rank are sorted by name, so they can move.
-    pub fn incident(&self, original: &Report, index: usize, masks: &Masks) -> usize {
+    fn incident(&self, original: &Report, index: usize, masks: &Masks) -> usize {
         let Some(root) = root_of(original, index) else { return index };
         let (name, namespace) = (masks.apply(&root.subject.name), root.subject.namespace.as_deref().map(|name| masks.apply(name)));
         let is_same = |at: &usize| {

@@ -15,16 +15,15 @@ use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest};
-use crate::link::Handover;
 use crate::model::object_ref::ObjectRef;
 use crate::parse::correction::Correction;
-use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
 use crate::teach::lesson::{Question, Step};
 use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::worker::report_summary::ReportSummary;
+use crate::ui::worker::sharing::{Review, SharedPicture, SharingRequest};
 use crate::whatif::Course;
 use crate::whatif::failure::Failure;
 
@@ -81,24 +80,9 @@ pub enum Request {
     },
     SetMasks(Vec<String>),
     MaskCounts,
-    Report {
-        as_json: bool,
+    Json {
         #[serde(with = "LangDef")]
         lang: Lang,
-    },
-    Summary {
-        incident: usize,
-        #[serde(with = "LangDef")]
-        lang: Lang,
-        hide: HideOptions,
-        link: String,
-    },
-    Disguise {
-        text: String,
-        hide: HideOptions,
-    },
-    MakeDrill {
-        question: String,
     },
     /// Every drill request carries the drill's payload, so that a restarted worker can continue it.
     OpenDrill {
@@ -112,8 +96,7 @@ pub enum Request {
         payload: String,
         command: String,
     },
-    #[cfg(feature = "internal")]
-    Sharing(super::sharing::SharingRequest),
+    Sharing(SharingRequest),
     #[cfg(feature = "web")]
     Log(crate::ui::logs::reader::PageRequest),
     #[cfg(feature = "web")]
@@ -144,7 +127,7 @@ pub enum Response<'a> {
     Lines(Vec<String>),
     MaskCounts(Vec<usize>),
     Text(String),
-    Handover(Handover),
+    Review(Review),
     MadeDrill(Made),
     OpenedDrill(Opened),
     DrillReply(Reply),
@@ -153,8 +136,7 @@ pub enum Response<'a> {
     Log(crate::ui::logs::reader::Page),
     #[cfg(feature = "web")]
     Journey(crate::explain::journey::Journey),
-    /// A scene to export, with the diagnosis for its caption.
-    Picture((Scene, crate::diagnose::diagnosis::Diagnosis)),
+    Picture(Box<SharedPicture>),
 }
 
 /// The user's settings for an analysis.

@@ -1,109 +1,219 @@
-//! The requests for links and files of a chosen scope, for exported pictures, and for the text for an assistant.
+//! The requests for everything that is shared. Each answer is made from the [`Outgoing`] that the sender reviews.
+
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Lang;
+use crate::base::i18n::{Lang, Phrase};
+use crate::compare::compare;
+use crate::compare::comparison::Comparison;
+use crate::diagnose::diagnosis::Diagnosis;
 use crate::export::compose::assistant::{Source, assistant_text, size_with_paste};
+use crate::export::compose::compose;
+use crate::export::markdown::markdown;
+use crate::export::summary::summary_text;
+use crate::ingest::link_format::Payload;
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::layout;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
-use crate::link::cover::CoverDraft;
+use crate::link::cover::{Cover, CoverDraft};
+use crate::link::masked_secrets;
 use crate::link::outgoing::Outgoing;
-use crate::link::outgoing::paste::paste_lines;
+use crate::link::outgoing::contents::{Contents, Scope};
+use crate::link::quotes::Quote;
 use crate::link::review::review_text;
-use crate::link::scope::Scope;
-use crate::link::{ShareInput, aliases};
-use crate::redact::aliases::HideOptions;
-use crate::report::Report;
+use crate::redact::aliases::{HideOptions, Replacement};
+use crate::report::{Report, stop_notices};
+use crate::teach::drill::make::shared_drill;
+use crate::teach::drill::sheet::Made;
+use crate::ui::diagram::steps::markdown_map;
+use crate::ui::share::comparison::{changes, second_side};
 use crate::ui::share::headline::with_headline;
+use crate::ui::worker::prepared::Prepared;
 use crate::ui::worker::protocol::Response;
 use crate::ui::worker::state::WorkerState;
+
+/// The sentences of a comparison in its summary, beside the headline.
+const MAX_CHAPTERS: usize = 4;
 
 /// The sender's choices.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sharing {
-    pub scope: Scope,
+    pub contents: Contents,
+    /// The seed of the questions that a learner must get.
+    pub homework: Option<u32>,
+    /// The keys of the quotes that are struck out.
+    pub struck: BTreeSet<String>,
     pub hide: HideOptions,
     pub cover: CoverDraft,
 }
 
-/// The last payload without its cover and pseudonyms, so that a note or "Hide names" does not build it again.
-pub(super) struct LastPayload {
-    key: (Scope, bool),
-    shared: ShareInput,
-}
-
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SharingRequest {
-    Link(Sharing),
-    File(Sharing),
-    /// The text that the file contains.
-    FileText(Sharing),
+    /// The list of quotes, with the link.
+    Review(Sharing),
+    Text {
+        sharing: Sharing,
+        form: TextForm,
+        is_chinese: bool,
+    },
+    Diagram(Sharing, DiagramRequest),
+    View(Sharing, LayoutRequest),
+    Drill(DrillOrder),
     WithHeadline {
         link: String,
         is_chinese: bool,
     },
-    Diagram(DiagramRequest),
-    View(LayoutRequest),
-    Assistant {
-        /// `None` leaves room for a small paste.
-        size: Option<usize>,
-        has_context: bool,
-        is_chinese: bool,
-        hide: HideOptions,
-    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum TextForm {
+    /// The payload of a file or a page.
+    File,
+    /// All that the file holds, to read.
+    Plain,
+    Markdown,
+    Summary,
+    /// `None` leaves room for a small paste.
+    Assistant(Option<usize>),
+}
+
+/// The trainer's choices for a drill.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DrillOrder {
+    /// Its task, unless this is empty.
+    pub question: String,
+    pub struck: BTreeSet<String>,
+}
+
+/// What the dialog shows.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Review {
+    pub facts: Phrase,
+    pub quotes: Vec<Quote>,
+    /// Whether the recipient gets another diagnosis or other numbers.
+    pub differs: bool,
+    /// A headline that has lost a private value.
+    pub reduced_headline: Option<Phrase>,
+    /// What was masked or replaced by pseudonyms.
+    pub replaced: Vec<Replacement>,
+    /// The payload of the link.
+    pub link: String,
+    /// What the link lacks, if the files have more.
+    pub link_lacks: Option<Phrase>,
+    /// The first line of a message with the link.
+    pub headline: Phrase,
+}
+
+/// A scene as it may be exported, with what its caption needs.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct SharedPicture {
+    pub scene: Scene,
+    pub diagnosis: Diagnosis,
+    /// The index of the sender's open incident.
+    pub incident: usize,
+    pub cluster: Option<String>,
+    pub time: Option<String>,
+    pub comparison: Option<Comparison>,
 }
 
 impl WorkerState {
     pub fn answer_sharing(&self, request: &SharingRequest) -> Option<Response<'static>> {
-        Some(match *request {
-            SharingRequest::Link(ref sharing) => Response::Handover(self.handover(self.scoped(sharing, false)?)),
-            SharingRequest::File(ref sharing) => Response::Handover(self.handover(self.scoped(sharing, true)?)),
-            SharingRequest::FileText(ref sharing) => Response::Text(review_text(&self.scoped(sharing, true)?.parcel)),
-            SharingRequest::WithHeadline { ref link, is_chinese } => {
-                Response::Text(with_headline(link, if is_chinese { Lang::Zh } else { Lang::En }))
+        let lang = |is_chinese: bool| if is_chinese { Lang::Zh } else { Lang::En };
+        Some(match request {
+            SharingRequest::Review(sharing) => Response::Review(self.review(sharing)?),
+            SharingRequest::Text { sharing, form, is_chinese } => Response::Text(self.text(sharing, *form, lang(*is_chinese))?),
+            SharingRequest::Diagram(sharing, request) => self.picture(sharing, &|report, incident, rename| {
+                draw(report, &DiagramRequest { incident: request.incident.and(Some(incident)), ..request.renamed(rename) })
+            })?,
+            SharingRequest::View(sharing, request) => self.picture(sharing, &|report, _, rename| {
+                layout(report, &LayoutRequest { toggled: request.toggled.iter().map(|part| part.renamed(rename)).collect(), ..*request })
+            })?,
+            SharingRequest::Drill(DrillOrder { question, struck }) => {
+                let prepared = self.prepared(&Sharing { contents: Scope::Drill.into(), struck: struck.clone(), ..Sharing::default() })?;
+                let (drill, quotes) = shared_drill(&prepared.edited, self.shared()?.1);
+                Response::MadeDrill(Made { quotes, ..Made::new(drill, &self.masks.apply(question)) })
             }
-            SharingRequest::Diagram(ref request) => self.picture(&|report| draw(report, request))?,
-            SharingRequest::View(ref request) => self.picture(&|report| layout(report, request))?,
-            SharingRequest::Assistant { size, has_context, is_chinese, hide } => {
-                Response::Text(self.for_assistant(size, has_context, if is_chinese { Lang::Zh } else { Lang::En }, hide)?)
+            SharingRequest::WithHeadline { link, is_chinese } => Response::Text(with_headline(link, lang(*is_chinese))),
+        })
+    }
+
+    fn review(&self, sharing: &Sharing) -> Option<Review> {
+        let (prepared, link) = (self.prepared(sharing)?, self.link()?);
+        let payload = self.payload(&prepared, &link, &sharing.cover)?;
+        let Prepared { file, hidden_side, .. } = &prepared;
+        let headline = |lang| {
+            let notices = usize::from(hidden_side.is_none() && stop_notices(&link.report().sources).next().is_some());
+            self.summary(&prepared, &link, &payload, lang).lines().nth(notices).unwrap_or_default().to_owned()
+        };
+        let mut quotes = file.quotes.clone();
+        quotes.extend(
+            hidden_side.iter().flat_map(|side| &side.quotes).filter(|quote| file.quotes.iter().all(|own| own.key != quote.key)).cloned(),
+        );
+        Some(Review {
+            facts: file.facts(),
+            quotes,
+            differs: file.differs || hidden_side.as_ref().is_some_and(|side| side.differs),
+            reduced_headline: file.reduced_headline.clone(),
+            replaced: [masked_secrets(self.shown_session()), file.replaced.clone()].concat(),
+            link: payload.link(),
+            link_lacks: (link.payload() != file.payload()).then(|| link.lacks(&file.report().diagnosis)),
+            headline: Phrase { en: headline(Lang::En), zh: headline(Lang::Zh) },
+        })
+    }
+
+    fn text(&self, sharing: &Sharing, form: TextForm, lang: Lang) -> Option<String> {
+        let prepared = self.prepared(sharing)?;
+        let (outgoing, payload) = (&prepared.file, self.payload(&prepared, &prepared.file, &sharing.cover)?);
+        let quote = |span| outgoing.line_text(span).into();
+        Some(match form {
+            TextForm::File => payload.link(),
+            TextForm::Plain => {
+                let second = second_side(&payload).and_then(|(link, _)| Payload::of_link(link).ok());
+                [Some(payload), second].iter().flatten().map(review_text).collect()
+            }
+            TextForm::Markdown => match self.compared(&prepared) {
+                Some(sides) => markdown(&changes(&sides, self.last_options.turned, lang), lang),
+                None => markdown(&compose(outgoing.report(), lang, &quote), lang) + &markdown_map(outgoing.report(), lang),
+            },
+            TextForm::Summary => self.summary(&prepared, outgoing, &payload, lang),
+            TextForm::Assistant(size) => {
+                let paste = outgoing.paste();
+                let lines = |source, from, to| outgoing.session().lines(source, from, to);
+                let source = Source { quote: &quote, lines: (!sharing.contents.around.is_empty()).then_some(&lines) };
+                assistant_text(outgoing.report(), lang, &source, &paste, size.unwrap_or_else(|| size_with_paste(&paste)))
             }
         })
     }
 
-    fn picture(&self, lay_out: &dyn Fn(&Report) -> Scene) -> Option<Response<'static>> {
-        let outgoing = self.outgoing_without_masks()?;
-        Some(Response::Picture((lay_out(outgoing.report()), outgoing.report().diagnosis.clone())))
+    /// A few lines about the open incident, or about what has changed.
+    fn summary(&self, prepared: &Prepared, outgoing: &Outgoing, payload: &Payload, lang: Lang) -> String {
+        if let Some([first, second]) = self.compared(prepared) {
+            let comparison = compare(first.report(), second.report(), self.last_options.turned);
+            let chapters = comparison.story.iter().skip(1).take(MAX_CHAPTERS).map(|chapter| &chapter.headline);
+            return std::iter::once(&comparison.headline).chain(chapters).map(|sentence| sentence.get(lang)).collect::<Vec<_>>().join("\n");
+        }
+        let incident = Cover::read(&payload.notes).incident_in(&outgoing.report().diagnosis);
+        summary_text(outgoing.report(), incident.unwrap_or_default(), lang, &|span| outgoing.line_text(span).into())
     }
 
-    fn scoped(&self, &Sharing { scope, hide, ref cover }: &Sharing, is_file: bool) -> Option<ShareInput> {
-        let (session, report) = self.shared()?;
-        let scope = if let Scope::Incident(at) = scope { Scope::Incident(self.shared_incident(at)) } else { scope };
-        let key = (scope, is_file);
-        let shared = match self.last_payload.take() {
-            Some(last) if last.key == key => last.shared,
-            _ if is_file => scope.file(session, report, &self.notes(session), HideOptions::default()),
-            _ => scope.link(session, report, &self.notes(session), HideOptions::default()),
-        };
-        self.last_payload.set(Some(LastPayload { key, shared: shared.clone() }));
-        let mut shared = shared.hidden(session, report, hide);
-        self.shared_cover(cover).add_to(&mut shared.parcel, session, report, &self.masks, hide);
-        Some(shared)
+    fn compared(&self, prepared: &Prepared) -> Option<[Outgoing; 2]> {
+        Some(self.in_order(prepared.file.clone(), prepared.hidden_side.clone()?))
     }
 
-    fn for_assistant(&self, size: Option<usize>, has_context: bool, lang: Lang, hide: HideOptions) -> Option<String> {
-        let (session, report) = self.shared()?;
-        let outgoing = Outgoing::reduced(session, report);
-        let (report, quote) = (outgoing.report(), |span| outgoing.line_text(span).into());
-        let lines = |source, from, to| outgoing.lines(source, from, to);
-        let source = Source { quote: &quote, lines: has_context.then_some(&lines) };
-        let paste = paste_lines(&outgoing);
-        let hidden = |size: usize| aliases(report, hide).text(&assistant_text(report, lang, &source, &paste, size));
-        let Some(size) = size else { return Some(hidden(size_with_paste(&paste))) };
-        // Pseudonyms can be longer than the names that they replace.
-        let text = hidden(size);
-        let excess = text.chars().count().saturating_sub(size);
-        Some(if excess == 0 { text } else { hidden(size.saturating_sub(2 * excess)) })
+    /// `lay_out` gets the recipient's report, the open incident, and the name that the recipient reads for a name on the screen.
+    fn picture(&self, sharing: &Sharing, lay_out: &LayOut<'_>) -> Option<Response<'static>> {
+        let mut prepared = self.prepared(sharing)?;
+        let cover = Cover::read(&self.payload(&prepared, &prepared.file, &sharing.cover)?.notes);
+        let comparison = self.compared(&prepared).map(|[first, second]| compare(first.report(), second.report(), self.last_options.turned));
+        let report = prepared.file.report();
+        let incident = cover.incident_in(&report.diagnosis).unwrap_or_default();
+        let scene = lay_out(report, incident, &mut |name| prepared.aliases.text(&self.masks.apply(name)));
+        let (diagnosis, cluster) = (report.diagnosis.clone(), report.cluster.name.clone());
+        let time = report.cluster.now.as_ref().map(|now| now.value.utc());
+        Some(Response::Picture(Box::new(SharedPicture { scene, diagnosis, incident, cluster, time, comparison })))
     }
 }
+
+type LayOut<'a> = dyn Fn(&Report, usize, &mut dyn FnMut(&str) -> String) -> Scene + 'a;

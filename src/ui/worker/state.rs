@@ -12,28 +12,20 @@ use crate::explain::explanation::Explanation;
 use crate::explain::find::find;
 use crate::explain::incident::{self as fault, Group};
 use crate::explain::panel::explain;
-use crate::export::compose::compose;
 use crate::export::json::json;
-use crate::export::markdown::markdown;
-use crate::export::summary::summary_text;
 use crate::ingest::origin::Origin;
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest, TableData};
-use crate::link::notes::Notes;
-use crate::link::outgoing::Outgoing;
-use crate::link::{Handover, ShareInput, aliases, masked_secrets};
+use crate::link::cover::CoverDraft;
+use crate::link::outgoing::contents::Contents;
 use crate::model::object_ref::ObjectRef;
-use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
 use crate::redact::masks::Masks;
 use crate::report::Report;
 use crate::session::Session;
-use crate::teach::drill::make::make;
-use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step, questions, steps};
-use crate::ui::diagram::steps::markdown_map;
 use crate::ui::lesson::excerpts::{Excerpt, excerpts};
 #[cfg(feature = "web")]
 use crate::ui::logs::reader::{Page, PageRequest, Reader};
@@ -41,6 +33,7 @@ use crate::ui::route::parse_part;
 use crate::ui::worker::comparison::OtherSide;
 use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::pictures::Pictures;
+use crate::ui::worker::prepared::Prepared;
 use crate::ui::worker::protocol;
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::storable::storable;
@@ -56,15 +49,14 @@ pub struct WorkerState {
     session: Session,
     pub(super) report: Option<Report>,
     /// The options of the last analysis.
-    last_options: protocol::AnalysisOptions,
+    pub(super) last_options: protocol::AnalysisOptions,
     conversation: Conversation,
     table: TableData,
     /// The second side of a comparison.
     other_side: Option<OtherSide>,
     /// Whether new inputs go to the second side.
     adds_to_other_side: bool,
-    #[cfg(feature = "internal")]
-    pub(super) last_payload: std::cell::Cell<Option<super::sharing::LastPayload>>,
+    pub(super) prepared: RefCell<Option<Prepared>>,
     /// The text that the user has chosen to mask in everything that is shared.
     pub(super) masks: Masks,
     /// The inputs with these masks applied, made when they are first shared.
@@ -238,8 +230,7 @@ impl WorkerState {
 
     fn forget_shared(&mut self) {
         self.masked.take();
-        #[cfg(feature = "internal")]
-        self.last_payload.take();
+        self.prepared.take();
     }
 
     /// The number of occurrences of each mask in the inputs.
@@ -258,71 +249,40 @@ impl WorkerState {
         self.masked().map(|it| (&it.session, &it.report)).or(self.report.as_ref().map(|it| (self.shown_session(), it)))
     }
 
-    fn shown_session(&self) -> &Session {
+    /// The side of a comparison that the page does not show.
+    pub(super) fn hidden_side(&self) -> Option<(&Session, &Report)> {
+        let other = self.other_side.as_ref()?;
+        Some((if other.shown { &self.session } else { &other.session }, other.report.as_ref().filter(|report| report.understood())?))
+    }
+
+    pub(super) fn shows_second_side(&self) -> bool {
+        self.other_side.as_ref().is_some_and(|other| other.shown)
+    }
+
+    pub(super) fn shown_session(&self) -> &Session {
         self.other_side.as_ref().filter(|it| it.shown).map_or(&self.session, |it| &it.session)
     }
 
-    /// For pictures, whose requests name objects as the screen does. The page applies the user's masks to them.
-    pub(super) fn outgoing_without_masks(&self) -> Option<Outgoing<'_>> {
-        Some(Outgoing::reduced(self.shown_session(), self.report.as_ref()?))
+    /// The sender's choices as those for the report that is shared. Masks can change its names and its order.
+    pub(super) fn shared_contents(&self, contents: &Contents) -> Contents {
+        self.masked()
+            .zip(self.report.as_ref())
+            .map_or_else(|| contents.clone(), |(copy, original)| copy.contents(original, contents, &self.masks))
     }
 
-    /// The index of an incident in the report that is shared. Masks can change the order.
-    pub(super) fn shared_incident(&self, incident: usize) -> usize {
-        self.masked().zip(self.report.as_ref()).map_or(incident, |(it, original)| it.incident(original, incident, &self.masks))
-    }
-
-    pub(super) fn shared_cover(&self, draft: &crate::link::cover::CoverDraft) -> crate::link::cover::CoverDraft {
+    pub(super) fn shared_cover(&self, draft: &CoverDraft) -> CoverDraft {
         self.masked().zip(self.report.as_ref()).map_or_else(|| draft.clone(), |(copy, original)| copy.cover(original, draft, &self.masks))
     }
 
-    /// The whole report as JSON or as Markdown.
-    pub fn report(&self, as_json: bool, lang: Lang) -> Option<String> {
+    /// The whole report with whole lines, for the user's own programs.
+    pub fn json(&self, lang: Lang) -> Option<String> {
         let (session, report) = self.shared()?;
-        let outgoing = if as_json { Outgoing::whole(session, report) } else { Outgoing::reduced(session, report) };
-        let (report, quote) = (outgoing.report(), |span| outgoing.line_text(span).into());
-        if as_json {
-            return serde_json::to_string_pretty(&json(report, lang, &quote)).ok();
-        }
-        Some(markdown(&compose(report, lang, &quote), lang) + &markdown_map(report, lang))
-    }
-
-    /// The summary of an incident, with `link` as its last line.
-    pub fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Option<String> {
-        let (session, report) = self.shared()?;
-        let outgoing = Outgoing::reduced(session, report);
-        let text = summary_text(outgoing.report(), self.shared_incident(incident), lang, &|span| outgoing.line_text(span).into());
-        let text = if hide == HideOptions::default() { text } else { aliases(report, hide).text(&text) };
-        Some(if link.is_empty() { text } else { [&text, link].join("\n") })
-    }
-
-    pub(super) fn handover(&self, mut shared: ShareInput) -> Handover {
-        if self.masked().is_some() {
-            // The copy has no secrets left to count.
-            shared.replaced = [masked_secrets(&self.session), shared.replaced].concat();
-        }
-        shared.handover()
-    }
-
-    pub(super) fn notes(&self, session: &Session) -> Notes {
-        let (corrections, dismissals) = session.notes();
-        Notes { corrections, dismissals, cluster: self.last_options.cluster, ..Notes::default() }
-    }
-
-    /// A drill made from the inputs, with `question` as its task unless that is empty.
-    pub fn make_drill(&self, question: &str) -> Option<Made> {
-        let (session, report) = self.shared()?;
-        Some(Made::new(make(session, report, true), &self.masks.apply(question)))
+        serde_json::to_string_pretty(&json(report, lang, &|span| session.line_text(span).into())).ok()
     }
 
     /// The number of secrets in each text, by kind.
     pub fn secrets(&self) -> Vec<Vec<Tally>> {
         self.session.tallies()
-    }
-
-    /// Applies the pseudonyms that a link would use to a text that was generated from the report.
-    pub fn disguise(&self, text: &str, hide: HideOptions) -> Option<String> {
-        self.shared().map(|(_, report)| aliases(report, hide).text(text))
     }
 
     /// An input in the form that may be stored; `None` if it is too large. `beside` selects the second side of a comparison.

@@ -1,8 +1,9 @@
 //! One answer: every output has the same state and headline, and no decision depends on the wording.
 
+use crate::support::share;
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::export::compose::summary::summary;
-use porthole::internal::{MIN_ASSISTANT_SIZE, Outgoing, Source, assistant_text, headlines, with_placeholders};
+use porthole::internal::{MIN_ASSISTANT_SIZE, Source, assistant_text, headlines, with_placeholders};
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
@@ -30,7 +31,7 @@ fn every_output_has_the_headline() {
         let mut page = WorkerState::default();
         page.add("paste", Box::new(text.as_bytes().to_vec()));
         page.analyze(AnalysisOptions::default());
-        let copied = page.summary(0, lang, HideOptions::default(), "")?;
+        let copied = share::summary(&page, 0, lang, HideOptions::default());
         let outputs = [
             ("the full report", markdown(&compose(&report, lang, &quote), lang)),
             (
@@ -46,7 +47,7 @@ fn every_output_has_the_headline() {
         let mut lacking: Vec<_> =
             outputs.iter().filter(|(_, output)| !letters(output).contains(&start(&headline))).map(|(name, _)| *name).collect();
         // The summary is for other people, so it has the headline without private values.
-        let shared = Outgoing::reduced(&session, &report).report().diagnosis.headline().title;
+        let shared = share::file(&session, &report).report().diagnosis.headline().title;
         lacking.extend((!letters(&copied).contains(&start(&shared))).then_some("the summary"));
         (report.understood() && !lacking.is_empty()).then(|| format!("{lacking:?} lack {:?}", headline.en))
     });

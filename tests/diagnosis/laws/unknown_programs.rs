@@ -1,10 +1,9 @@
 //! Unknown programs: an error that no entry knows is still quoted, beside the workload that fails with it and its last change.
 
+use crate::support::share;
 use porthole::base::i18n::Lang;
+use porthole::internal::Scope;
 use porthole::internal::{ASSISTANT_SIZE, Source, assistant_text};
-use porthole::link::for_link;
-use porthole::link::notes::Notes;
-use porthole::redact::aliases::HideOptions;
 
 use super::outages::{pod, table};
 use super::*;
@@ -55,11 +54,11 @@ fn shared(text: &str) -> [String; 2] {
     let mut session = Session::default();
     session.add("paste", text.as_bytes().to_vec());
     let report = session.analyze();
-    let link = for_link(&session, &report, &Notes::default(), HideOptions::default());
-    let outgoing = porthole::internal::Outgoing::reduced(&session, &report);
+    let link = share::link(&session, &report, Scope::Needed);
+    let outgoing = share::file(&session, &report);
     let quote = |span| outgoing.line_text(span).into();
     let for_assistant = assistant_text(outgoing.report(), Lang::En, &Source { quote: &quote, lines: None }, &[], ASSISTANT_SIZE);
-    [link.parcel.texts.iter().map(|named| named.text.as_str()).collect(), for_assistant]
+    [link.payload().texts.iter().map(|named| named.text.as_str()).collect(), for_assistant]
 }
 
 #[test]

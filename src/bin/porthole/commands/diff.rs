@@ -2,6 +2,7 @@
 
 use std::ffi::OsStr;
 
+use crate::share;
 use porthole::base::i18n::Phrase;
 use porthole::base::span::Span;
 use porthole::compare::compare;
@@ -11,13 +12,15 @@ use porthole::diagnose::outcome::Outcome;
 use porthole::export::clean::printable;
 use porthole::export::compared::compose_comparison;
 use porthole::export::json::compared::compared_json;
+use porthole::export::line::Line;
 use porthole::internal::short_comparison;
+use porthole::internal::{Contents, shared_sides};
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
-use crate::analysis::{analyze, apply_masks, for_format, line, session, warn_of_stops, warn_of_unused_masks};
+use crate::analysis::{analyze, apply_masks, session, warn_of_stops, warn_of_unused_masks};
 use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, MAX_MEMORY, VERBOSE};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json, print_report_text};
@@ -80,23 +83,34 @@ fn diff(options: &Options) -> Result<u8, Phrase> {
     warn_of_unused_masks(&masked_in_first.iter().zip(masked_in_second).map(|(a, b)| a + b).collect::<Vec<_>>(), lang);
     warn_of_stops(&first, lang);
     warn_of_stops(&second, lang);
-    let (one, other) = (for_format(&one, &first, options), for_format(&other, &second, options));
-    let comparison = compare(one.report(), other.report(), false);
-    let quote = |span: Span| line(if (span.source.0 as usize) < first.sources.len() { &one } else { &other }, span);
+    let own = compare(&first, &second, false);
+    let shared = share::is_for_others(options).then(|| {
+        let [one, other] = shared_sides([(&one, &first), (&other, &second)], &Contents::default(), false);
+        [one.clone(), other.after(&one)]
+    });
+    let of_shared = shared.as_ref().map(|[one, other]| compare(one.report(), other.report(), false));
+    let comparison = of_shared.as_ref().unwrap_or(&own);
+    let quote = |span: Span| {
+        let is_first = |report: &Report| (span.source.0 as usize) < report.sources.len();
+        Line::from(match &shared {
+            Some([one, other]) => if is_first(one.report()) { one } else { other }.line_text(span),
+            None => if is_first(&first) { &one } else { &other }.line_text(span),
+        })
+    };
     let (before, after) = (before.to_string_lossy(), after.to_string_lossy());
     let (before, after) = (options.masks.apply(&before), options.masks.apply(&after));
     let names = if comparison.swapped { (&*after, &*before) } else { (&*before, &*after) };
     match options.format {
-        Format::Json => print_json(&compared_json(&comparison, names, lang, &quote)),
+        Format::Json => print_json(&compared_json(comparison, names, lang, &quote)),
         Format::Text if !options.verbose => {
-            let blocks = short_comparison(&comparison, names, lang, &quote);
-            let is_whole = blocks.len() == compose_comparison(&comparison, names, lang, &quote).len();
+            let blocks = short_comparison(comparison, names, lang, &quote);
+            let is_whole = blocks.len() == compose_comparison(comparison, names, lang, &quote).len();
             let more = if is_whole { Phrase::default() } else { phrase!("more changes and evidence", "更多变化和依据") };
             print_report_text(&blocks, &more, &printable(comparison.headline.get(lang), usize::MAX), options)
         }
-        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&compose_comparison(&comparison, names, lang, &quote), options),
+        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&compose_comparison(comparison, names, lang, &quote), options),
     }?;
-    Ok(if first.understood() && second.understood() { verdict(&comparison, options.fail_on) } else { NOT_KUBECTL })
+    Ok(if first.understood() && second.understood() { verdict(&own, options.fail_on) } else { NOT_KUBECTL })
 }
 
 /// Reads one side of the comparison, and counts the occurrences of each mask. Sources are numbered from `from`, so that spans of the two

@@ -1,7 +1,7 @@
 //! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
 use porthole::base::i18n::Phrase;
-use porthole::internal::Outgoing;
+use porthole::internal::Contents;
 use porthole::internal::{Poster, scene_for_file};
 use porthole::layout::request::LayoutRequest;
 use porthole::text;
@@ -12,6 +12,7 @@ use crate::flags::{DRAWING_FORMAT, MASK, MAX_MEMORY, VIEW};
 use crate::options::{Drawing, Options};
 use crate::output::print;
 use crate::report::exit_code;
+use crate::share;
 
 pub const DRAW: Command = Command {
     name: "draw",
@@ -33,7 +34,7 @@ pub const DRAW: Command = Command {
 
 fn draw(options: &Options) -> Result<u8, Phrase> {
     let (session, report) = analyzed(&options.paths(0)?, options)?;
-    let outgoing = Outgoing::reduced(&session, &report);
+    let outgoing = share::outgoing(&session, &report, &Contents::default())?;
     let report = outgoing.report();
     let scene = scene_for_file(report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
     let time = report.cluster.now.as_ref().map(|it| it.value.utc());

@@ -4,13 +4,15 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, IsTerminal};
 use std::path::PathBuf;
 
+use crate::share;
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;
+use porthole::internal::Scope;
 use porthole::link::review::review_text;
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::exercise::Exercise;
-use porthole::teach::drill::make::make;
+use porthole::teach::drill::make::{self, make};
 use porthole::teach::drill::parcel::is_drill;
 use porthole::{phrase, text};
 
@@ -145,8 +147,13 @@ fn load_drill(paths: &[PathBuf], options: &Options) -> Result<Drill, Phrase> {
         return shared_drill(&payload, options);
     }
     let (session, report) = analyzed_inputs(inputs, options);
-    // A drill that is shared from the page has pseudonyms.
-    Ok(make(&session, &report, options.review))
+    if !options.review {
+        return Ok(make(&session, &report));
+    }
+    let outgoing = share::outgoing(&session, &report, &Scope::Drill.into())?;
+    let (drill, quotes) = make::shared_drill(&outgoing, &report);
+    share::print_quotes(&outgoing.facts(), &quotes, options.lang);
+    Ok(drill)
 }
 
 /// The drill in a payload, with the text of `--mask` masked.

@@ -2,16 +2,17 @@
 
 use porthole::base::i18n::Phrase;
 use porthole::export::lesson;
-use porthole::internal::Outgoing;
+use porthole::internal::Contents;
 use porthole::teach::lesson::{questions, steps};
 use porthole::text;
 
 use super::{Command, PATH_AS_FOR_DIAGNOSE, PATHS};
 use crate::NOT_KUBECTL;
-use crate::analysis::{analyzed, line};
+use crate::analysis::analyzed;
 use crate::flags::{COLOR, KEY, MASK, MAX_MEMORY, PROSE_FORMAT, SET};
 use crate::options::Options;
 use crate::output::print_blocks;
+use crate::share;
 
 pub const LESSON: Command = Command {
     name: "lesson",
@@ -32,12 +33,12 @@ pub const LESSON: Command = Command {
 
 fn print_lesson(options: &Options) -> Result<u8, Phrase> {
     let (session, report) = analyzed(&options.paths(0)?, options)?;
-    let outgoing = Outgoing::reduced(&session, &report);
+    let outgoing = share::outgoing(&session, &report, &Contents::default())?;
     let report = outgoing.report();
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }
-    let quote = |span| line(&outgoing, span);
+    let quote = |span| outgoing.line_text(span).into();
     let mut blocks = lesson::steps(&steps(report), options.lang, &quote);
     blocks.extend(lesson::sheet(&questions(report, options.set), options.key, options.lang, &quote));
     print_blocks(&blocks, options).map(|()| 0)

@@ -2,7 +2,6 @@
 
 use porthole::base::i18n::{Phrase, thousands};
 use porthole::internal::{MAX_NOTE_CHARS, Scope, page_url, with_headline};
-use porthole::link::notes::Notes;
 use porthole::link::review::review_text;
 use porthole::link::{COMFORTABLE, MOST};
 use porthole::{phrase, text};
@@ -13,7 +12,7 @@ use crate::environment::variable;
 use crate::flags::{FULL, Flag, HIDE, INCIDENT, MASK, MAX_MEMORY, PAGE_URL, REVIEW, SAVE, Value, set};
 use crate::options::Options;
 use crate::output::{notice, print};
-use crate::{NOT_KUBECTL, save};
+use crate::{NOT_KUBECTL, save, share};
 
 const NOTE: Flag = Flag::new(
     "note",
@@ -41,12 +40,12 @@ pub const LINK: Command = Command {
             "输出链接中地址之后的部分。输入的内容就在链接里，不会上传任何数据。"
         ),
         text!(
-            "Annotations, arguments, scripts, log lines and fields of custom resources are left out unless the diagnosis or the diagram depends on them.",
-            "注解、参数、脚本、日志行和自定义资源的字段，只有诊断或图用得到时才会放入链接。"
+            "It holds facts, such as names, states and images, and the quotes that the diagnosis needs. Every quote is printed on standard error.",
+            "链接包含名称、状态和镜像等事实，以及诊断所需的引文。每条引文都会输出到标准错误。"
         ),
         text!(
-            "Porthole masks the secrets that it recognises, but can miss some. Review the text before you share it.",
-            "Porthole 会对能识别的敏感信息脱敏，但可能有遗漏。分享前请检查链接中的文本。"
+            "Porthole masks the secrets that it recognises, but can miss some. Read the quotes before you share the link.",
+            "Porthole 会对能识别的敏感信息脱敏，但可能有遗漏。分享链接前请检查这些引文。"
         ),
     ],
     flags: &[
@@ -79,7 +78,7 @@ fn link(options: &Options) -> Result<u8, Phrase> {
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }
-    let usual = Scope::usual(&report.diagnosis);
+    let usual = Scope::of_link(&report);
     if let Scope::Incident(at) = options.scope
         && options.scope != usual
         && at >= report.diagnosis.incidents.len()
@@ -91,27 +90,18 @@ fn link(options: &Options) -> Result<u8, Phrase> {
             n = report.diagnosis.incidents.len()
         ));
     }
-    if !options.saves.is_empty() {
-        // A file is never shortened, so it can contain more than a link.
-        let reviewed = || print(&review_text(&save::payload(&session, &report, options)?));
-        return if options.review { reviewed() } else { save::write(&session, &report, options) }.map(|()| 0);
+    if !options.saves.is_empty() && !options.review {
+        return save::write(&session, &report, options).map(|()| 0);
     }
-    save::check_memory(&session)?;
-    let scope = if options.scope == Scope::Needed { usual } else { options.scope };
-    let shared = scope.link(&session, &report, &Notes::default(), options.hide);
-    save::report_losses(&shared, options);
-    let payload = save::with_cover(shared.parcel, &session, &report, options);
+    // A file is never shortened, so it can contain more than a link.
+    let payload = share::payload(&session, &report, options, options.saves.is_empty())?;
     if options.review {
         return print(&review_text(&payload)).map(|()| 0);
     }
     let link = with_headline(&format!("{page}#d={}&l={}", payload.link(), options.lang.tag()), options.lang);
     print(&format!("{link}\n"))?;
-    let reminder = phrase!(
-        "only recognised secrets are masked; check the link's contents with --review and mask more with --mask",
-        "只对能识别的敏感信息做了脱敏；请用 --review 检查链接中的文本，用 --mask 对其他内容脱敏",
-    );
-    for message in std::iter::once(reminder).chain(length_warning(link.len(), scope)) {
-        notice(&message, options.lang);
+    if let Some(warning) = length_warning(link.len(), if options.scope == Scope::Needed { usual } else { options.scope }) {
+        notice(&warning, options.lang);
     }
     Ok(0)
 }

@@ -1,6 +1,7 @@
 //! `porthole reach`: whether one workload can connect to another, hop by hop.
 
 use porthole::base::i18n::{Lang, Phrase};
+use porthole::base::span::Span;
 use porthole::diagnose::reach::{self, Hop, Outcome, Reach};
 use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
@@ -9,10 +10,11 @@ use porthole::{phrase, text};
 use serde_json::{Value, json};
 
 use super::{Command, EXIT_CODES, EXIT_NOT_KUBECTL, Operands, Table};
-use crate::analysis::{analyzed, for_format};
+use crate::analysis::analyzed;
 use crate::flags::{COLOR, FORMAT, JSON, MASK, MAX_MEMORY};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
+use crate::share;
 use crate::{FOUND, NOT_KUBECTL};
 
 /// Exit code: the text does not show enough to decide.
@@ -59,8 +61,9 @@ fn check(options: &Options) -> Result<u8, Phrase> {
         return Err(options.usage_error(&phrase!("reach requires a source, a destination and a path", "reach 需要来源、目标和路径")));
     };
     let (session, report) = analyzed(&options.paths(2)?, options)?;
-    let outgoing = for_format(&session, &report, options);
-    let report = outgoing.report();
+    let outgoing = share::for_format(&session, &report, options)?;
+    let report = outgoing.as_ref().map_or(&report, Outgoing::report);
+    let quote = |span| outgoing.as_ref().map_or_else(|| session.line_text(span), |outgoing| outgoing.line_text(span));
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }
@@ -68,8 +71,8 @@ fn check(options: &Options) -> Result<u8, Phrase> {
     let answer = reach::reach(&report.cluster, &from.to_string_lossy(), &to.to_string_lossy())
         .map_err(|problem| Phrase::untranslated(translate(&problem, lang)))?;
     match options.format {
-        Format::Json => print_json(&to_json(&answer, &outgoing, lang)),
-        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&blocks(&answer, &outgoing, lang), options),
+        Format::Json => print_json(&to_json(&answer, &quote, lang)),
+        Format::Text | Format::Markdown | Format::Assistant => print_blocks(&blocks(&answer, &quote, lang), options),
     }?;
     Ok(match answer.outcome {
         Outcome::Passes => 0,
@@ -82,19 +85,21 @@ fn translate(phrase: &Phrase, lang: Lang) -> String {
     printable(phrase.get(lang), MAX_CHARS)
 }
 
-/// The file, the number and the text of the line of a hop.
-fn line(hop: &Hop, outgoing: &Outgoing<'_>) -> Option<(String, u32, String)> {
-    let (source, number, quoted) = outgoing.line_text(hop.line?);
+/// Gives the file, the number and the text of a line.
+type Quote<'a> = dyn Fn(Span) -> (String, u32, String) + 'a;
+
+fn line(hop: &Hop, quote: &Quote<'_>) -> Option<(String, u32, String)> {
+    let (source, number, quoted) = quote(hop.line?);
     Some((printable(&source, MAX_CHARS), number, printable(&quoted, MAX_CHARS)))
 }
 
-pub fn blocks(answer: &Reach, outgoing: &Outgoing<'_>, lang: Lang) -> Vec<Block> {
+pub fn blocks(answer: &Reach, quote: &Quote<'_>, lang: Lang) -> Vec<Block> {
     let mut blocks = vec![Block::Title(translate(&answer.title, lang))];
     for hop in &answer.hops {
         let label =
             phrase!("{stage}: {outcome}", "{stage}：{outcome}", stage = hop.stage.label().phrase(), outcome = hop.outcome.label().phrase());
         blocks.extend([Block::Label(translate(&label, lang)), Block::Paragraph(translate(&hop.what, lang))]);
-        if let Some((source, number, text)) = line(hop, outgoing) {
+        if let Some((source, number, text)) = line(hop, quote) {
             blocks.push(Block::Quotes(vec![Quotation { place: format!("{source}:{number}"), text, note: String::new() }]));
         }
     }
@@ -103,9 +108,9 @@ pub fn blocks(answer: &Reach, outgoing: &Outgoing<'_>, lang: Lang) -> Vec<Block>
     blocks
 }
 
-fn to_json(answer: &Reach, outgoing: &Outgoing<'_>, lang: Lang) -> Value {
+fn to_json(answer: &Reach, quote: &Quote<'_>, lang: Lang) -> Value {
     let hop = |it: &Hop| {
-        let evidence = line(it, outgoing).map(|(source, number, text)| json!({ "source": source, "line": number, "text": text }));
+        let evidence = line(it, quote).map(|(source, number, text)| json!({ "source": source, "line": number, "text": text }));
         json!({ "stage": it.stage.id(), "outcome": it.outcome.id(), "what": translate(&it.what, lang), "evidence": evidence })
     };
     json!({

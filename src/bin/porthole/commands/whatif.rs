@@ -1,7 +1,9 @@
 //! `porthole whatif`: the single points of failure, or the effects of a given failure.
 
+use crate::share;
 use porthole::base::i18n::Phrase;
 use porthole::export::whatif;
+use porthole::internal::Outgoing;
 use porthole::text;
 use porthole::whatif::course;
 use porthole::whatif::failure::read;
@@ -9,7 +11,7 @@ use porthole::whatif::ranking::single_points;
 
 use super::{Command, LARGEST_CLUSTER, PATHS, Table};
 use crate::NOT_KUBECTL;
-use crate::analysis::{analyzed, for_format};
+use crate::analysis::analyzed;
 use crate::flags::{COLOR, FORMAT, IF, JSON, MASK, MAX_MEMORY};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
@@ -52,8 +54,8 @@ pub const WHATIF: Command = Command {
 
 fn simulate(options: &Options) -> Result<u8, Phrase> {
     let (session, report) = analyzed(&options.paths(0)?, options)?;
-    let outgoing = for_format(&session, &report, options);
-    let report = outgoing.report();
+    let outgoing = share::for_format(&session, &report, options)?;
+    let report = outgoing.as_ref().map_or(&report, Outgoing::report);
     if !report.understood() {
         return Ok(NOT_KUBECTL);
     }

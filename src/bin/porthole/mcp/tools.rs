@@ -1,7 +1,5 @@
 //! The tools of the MCP server. Their descriptions and errors are for a model, and are in English only.
 
-use std::cell::OnceCell;
-
 use porthole::base::kind::Kind;
 use porthole::diagnose::reach::reach;
 use porthole::explain::find::find;
@@ -9,16 +7,14 @@ use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
 use porthole::export::markdown::markdown;
 use porthole::internal::Outgoing;
-use porthole::internal::{ASSISTANT_SIZE, Scope, Source, incident_blocks, object_blocks, object_of_line, shareable_session};
+use porthole::internal::{ASSISTANT_SIZE, Contents, Scope, Source, assistant_text, incident_blocks, object_blocks, object_of_line};
 use porthole::model::object_ref::ObjectRef;
 use porthole::report::Report;
 use porthole::session::Session;
 use serde_json::{Map, Value, json};
 
-use crate::analysis::line;
 use crate::commands::reach::blocks as reach_blocks;
 use crate::options::Options;
-use crate::report::for_assistant;
 
 /// Objects and lines in the reply to a search.
 const MAX_MATCHES: usize = 40;
@@ -43,7 +39,7 @@ const TOOLS: [Tool; 5] = [
         description: "The cluster in a few lines, its incidents with their proof, unexplained errors, and what the input does not show.",
         arguments: &[],
         required: 0,
-        run: |tools, _| Ok(for_assistant(&tools.outgoing, &[], tools.options)),
+        run: |tools, _| Ok(tools.diagnosis()),
     },
     Tool {
         name: "incident",
@@ -104,15 +100,15 @@ pub fn list() -> Vec<Value> {
 pub struct Tools<'a> {
     session: &'a Session,
     report: &'a Report,
-    outgoing: Outgoing<'a>,
     options: &'a Options,
-    /// The text that a link may carry, made at the first request for an object or a search.
-    shareable: OnceCell<(Session, Report)>,
+    /// All that is served without `--full`.
+    outgoing: Option<Outgoing>,
 }
 
 impl<'a> Tools<'a> {
     pub fn new(session: &'a Session, report: &'a Report, options: &'a Options) -> Self {
-        Self { session, report, outgoing: options.scope.outgoing(session, report), options, shareable: OnceCell::new() }
+        let outgoing = (options.scope != Scope::Everything).then(|| Outgoing::new(session, report, &Contents::default()));
+        Self { session, report, options, outgoing }
     }
 
     /// `None` if no tool has this name.
@@ -123,27 +119,35 @@ impl<'a> Tools<'a> {
     }
 
     fn serves_everything(&self) -> bool {
-        self.options.scope == Scope::Everything
+        self.outgoing.is_none()
     }
 
-    /// The text that objects and searches are answered from.
+    /// The text that every tool answers from.
     fn served(&self) -> (&Session, &Report) {
-        if self.serves_everything() {
-            return (self.session, self.report);
-        }
-        let (session, report) = self.shareable.get_or_init(|| {
-            let mut session = shareable_session(self.session, self.report);
-            let report = session.analyze();
-            (session, report)
-        });
-        (session, report)
+        self.outgoing.as_ref().map_or((self.session, self.report), |outgoing| (outgoing.session(), outgoing.report()))
+    }
+
+    /// Calls `write` with the served report and its lines. Only `--full` adds the lines around an error.
+    fn with_source<T>(&self, write: impl FnOnce(&Report, &Source<'_>) -> T) -> T {
+        let quote = |span| self.outgoing.as_ref().map_or_else(|| self.session.line_text(span), |outgoing| outgoing.line_text(span)).into();
+        let lines = |source, from, to| self.session.lines(source, from, to);
+        write(self.served().1, &Source { quote: &quote, lines: self.serves_everything().then_some(&lines) })
+    }
+
+    fn diagnosis(&self) -> String {
+        let differs = self.outgoing.as_ref().is_some_and(|outgoing| outgoing.differs);
+        let notice = if differs {
+            "Part of the diagnosis depends on withheld text. The user sees all of it with `porthole diagnose`.\n\n"
+        } else {
+            ""
+        };
+        let size = self.options.size.unwrap_or(ASSISTANT_SIZE).saturating_sub(notice.len());
+        notice.to_owned() + &self.with_source(|report, source| assistant_text(report, self.options.lang, source, &[], size))
     }
 
     fn incident(&self, arguments: &Value) -> Outcome {
         let index = arguments.get("number").and_then(Value::as_u64).and_then(|it| usize::try_from(it).ok()?.checked_sub(1));
-        let lines = |source, from, to| self.outgoing.lines(source, from, to);
-        let source = Source { quote: &|span| line(&self.outgoing, span), lines: self.serves_everything().then_some(&lines) };
-        let blocks = index.and_then(|at| incident_blocks(self.outgoing.report(), at, self.options.lang, &source));
+        let blocks = index.and_then(|at| self.with_source(|report, source| incident_blocks(report, at, self.options.lang, source)));
         let problem =
             || format!("`number` must be the number of an incident. The diagnosis has {}.", self.report.diagnosis.incidents.len());
         Ok(markdown(&blocks.ok_or_else(problem)?, self.options.lang))
@@ -212,10 +216,7 @@ impl<'a> Tools<'a> {
     fn reach(&self, arguments: &Value) -> Outcome {
         let (lang, (session, report)) = (self.options.lang, self.served());
         let answer = reach(&report.cluster, required(arguments, "from")?, required(arguments, "to")?);
-        Ok(markdown(
-            &reach_blocks(&answer.map_err(|it| printable(it.get(lang), usize::MAX))?, &Outgoing::whole(session, report), lang),
-            lang,
-        ))
+        Ok(markdown(&reach_blocks(&answer.map_err(|it| printable(it.get(lang), usize::MAX))?, &|span| session.line_text(span), lang), lang))
     }
 
     /// Keeps the assistant from concluding that a line does not exist.

@@ -3,7 +3,6 @@
 use wasm_bindgen::JsValue;
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::diagnose::diagnosis::Diagnosis;
 use crate::explain::connection::Connection;
 use crate::explain::explanation::Explanation;
 use crate::explain::incident::Group;
@@ -12,10 +11,8 @@ use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest};
-use crate::link::Handover;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
@@ -27,7 +24,7 @@ use crate::ui::worker::client::{Body, Client, invalid_response};
 use crate::ui::worker::fault::Fault;
 use crate::ui::worker::protocol::{AnalysisOptions, Request, Response};
 use crate::ui::worker::report_summary::ReportSummary;
-use crate::ui::worker::sharing::SharingRequest;
+use crate::ui::worker::sharing::{DrillOrder, Review, SharedPicture, Sharing, SharingRequest, TextForm};
 use crate::whatif::Course;
 use crate::whatif::failure::Failure;
 
@@ -167,14 +164,9 @@ impl Client {
         content!(Completions, self.call(request).await?)
     }
 
-    /// Fetches the whole report as JSON or Markdown.
-    pub async fn report(&self, as_json: bool, lang: Lang) -> Result<String, Fault> {
-        content!(Text, self.call_masked(Request::Report { as_json, lang }).await?)
-    }
-
-    /// Fetches a short summary of an incident that ends with `link`.
-    pub async fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Result<String, Fault> {
-        content!(Text, self.call_masked(Request::Summary { incident, lang, hide, link: link.to_owned() }).await?)
+    /// Fetches the whole report as JSON.
+    pub(crate) async fn json(&self, lang: Lang) -> Result<String, Fault> {
+        content!(Text, self.call_masked(Request::Json { lang }).await?)
     }
 
     /// Fetches the number of occurrences of each mask.
@@ -182,29 +174,30 @@ impl Client {
         content!(MaskCounts, self.call_masked(Request::MaskCounts).await?)
     }
 
-    /// Packs the inputs for a link or a file.
-    pub(crate) async fn handover(&self, request: SharingRequest) -> Result<Handover, Fault> {
-        content!(Handover, self.call_masked(Request::Sharing(request)).await?)
+    /// Fetches the quotes and the link of a share.
+    pub(crate) async fn review(&self, sharing: Sharing) -> Result<Review, Fault> {
+        content!(Review, self.call_masked(Request::Sharing(SharingRequest::Review(sharing))).await?)
     }
 
-    /// Fetches a scene as it may be exported, with the diagnosis for its caption.
-    pub(crate) async fn shared_picture(&self, request: SharingRequest) -> Result<(Scene, Diagnosis), Fault> {
-        content!(Picture, self.call(Request::Sharing(request)).await?)
+    pub(crate) async fn picture(&self, request: SharingRequest) -> Result<SharedPicture, Fault> {
+        content!(Picture, self.call_masked(Request::Sharing(request)).await?).map(|picture| *picture)
     }
 
-    /// Fetches the text of a shared file, or the text for an assistant.
-    pub(crate) async fn shared_text(&self, request: SharingRequest) -> Result<String, Fault> {
-        content!(Text, self.call_masked(Request::Sharing(request)).await?)
+    pub(crate) async fn shared_text(&self, sharing: Sharing, form: TextForm, lang: Lang) -> Result<String, Fault> {
+        content!(Text, self.call_masked(Request::Sharing(SharingRequest::Text { sharing, form, is_chinese: lang == Lang::Zh })).await?)
+    }
+
+    /// Adds the headline that a link's page shows while it loads.
+    pub(crate) async fn with_headline(&self, link: &str, lang: Lang) -> Result<String, Fault> {
+        content!(
+            Text,
+            self.call(Request::Sharing(SharingRequest::WithHeadline { link: link.to_owned(), is_chinese: lang == Lang::Zh })).await?
+        )
     }
 
     /// Creates a drill from the inputs.
-    pub async fn make_drill(&self, question: &str) -> Result<Made, Fault> {
-        content!(MadeDrill, self.call_masked(Request::MakeDrill { question: question.to_owned() }).await?)
-    }
-
-    /// Replaces names and addresses with pseudonyms in a text that was generated from the report.
-    pub async fn disguise(&self, text: &str, hide: HideOptions) -> Result<String, Fault> {
-        content!(Text, self.call_masked(Request::Disguise { text: text.to_owned(), hide }).await?)
+    pub(crate) async fn make_drill(&self, order: &DrillOrder) -> Result<Made, Fault> {
+        content!(MadeDrill, self.call_masked(Request::Sharing(SharingRequest::Drill(order.clone()))).await?)
     }
 
     /// For requests whose result leaves the page. The masks are sent each time, because the worker may have been restarted.

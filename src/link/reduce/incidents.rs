@@ -1,8 +1,4 @@
-//! Reduces a payload to what one incident needs, so that its link fits into a chat message.
-
-mod answer;
-mod details;
-mod objects;
+//! Reduces a draft to what some incidents or one namespace need, so that its link fits into a chat message.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,14 +6,15 @@ use crate::base::kind::Kind;
 use crate::base::strings::{without_generated, without_ordinal};
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
-use crate::link::free_text::{drop_free_text, unread_lines};
-use crate::link::incidents::fits;
-use crate::link::one_incident::answer::{Answer, Shared};
-use crate::link::one_incident::objects::Objects;
+use crate::link::draft::Draft;
+use crate::link::reduce::answer::Shared;
 use crate::link::reduce::fields::Field;
+use crate::link::reduce::objects::Objects;
 use crate::link::reduce::outline::Outline;
-use crate::link::reduce::{Lines, Selection};
-use crate::link::withheld::with_details_withheld;
+use crate::link::reduce::quotes::{Wanted, remove_needless};
+use crate::link::reduce::withheld::with_details_withheld;
+use crate::link::reduce::{Edit, Lines, Selection, details};
+use crate::link::story::unread_lines;
 use crate::link::{COMFORTABLE, MOST};
 use crate::model::cluster::Cluster;
 use crate::model::graph::State;
@@ -32,92 +29,108 @@ const CHAT_PAYLOAD: usize = 3_850;
 /// The fields of a workload that its card counts.
 const REPLICAS: [&str; 4] = ["spec.replicas", "status.readyReplicas", "status.desiredNumberScheduled", "status.numberReady"];
 
-pub(super) fn fits_chat(payload: &Payload) -> bool {
-    !payload.is_far_longer_than(CHAT_PAYLOAD) && fits(payload, CHAT_PAYLOAD)
+/// What an excerpt is about.
+pub(in crate::link) struct Subject<'a> {
+    /// The sender's report, and the indices of its incidents. If none is open, index 0 is the earlier one that the headline is about.
+    pub report: &'a Report,
+    pub incidents: &'a [usize],
+    /// A namespace that stays whole.
+    pub namespace: Option<&'a str>,
+    /// The size of the sender's text; `None` if it is so small that all its objects stay.
+    pub totals: Option<Totals>,
 }
 
-/// `whole` reduced to one incident of `original`. `None` if `report`, which is that of `whole`, does not show that incident.
-pub(super) fn payload(original: &Report, incident: usize, mut whole: Payload, mut report: Report) -> Option<Payload> {
-    let wanted = &Shared::at(&original.diagnosis, incident)?;
-    // Every later step costs an analysis, so the other namespaces go first.
-    if let Some(near) = reduced(original, wanted, &whole, &report, without_other_namespaces) {
-        (whole, report) = near;
+pub(in crate::link) fn fits(payload: &Payload, max_len: usize) -> bool {
+    !payload.is_far_longer_than(max_len) && payload.link_length(max_len) <= max_len
+}
+
+pub(in crate::link) fn fits_chat(payload: &Payload) -> bool {
+    fits(payload, CHAT_PAYLOAD)
+}
+
+/// `None` if `whole` does not show these incidents, or has nothing else.
+pub(in crate::link) fn reduce_to(subject: &Subject<'_>, whole: &Draft, wanted: &Wanted<'_>) -> Option<Draft> {
+    if subject.totals.is_none() {
+        let withheld = with_details_withheld(whole);
+        return reduced(subject, withheld.as_ref().unwrap_or(whole), wanted, |selection, _| remove_needless(selection, wanted))
+            .or(withheld);
     }
-    let (whole, report) = with_details_withheld(whole, report);
-    reduced(original, wanted, &whole, &report, |selection, objects| Some(shortest(selection, objects, &report)))
+    // Every later step costs an analysis, so the other namespaces go first.
+    let near = reduced(subject, whole, wanted, |selection, objects| selection.widen(objects.other_namespaces(selection)));
+    let withheld = with_details_withheld(near.as_ref().unwrap_or(whole)).or(near);
+    let shortest = reduced(subject, withheld.as_ref().unwrap_or(whole), wanted, |selection, objects| {
+        selection.marks.is_compact = true;
+        selection.widen(objects.steps(selection));
+        remove_needless(selection, wanted);
+        if subject.namespace.is_none() {
+            remove_fields(selection, objects);
+        }
+    });
+    shortest.or(withheld)
 }
 
 /// Lets `reduce` choose among the lines of `whole`, with a selection that accepts only the sender's answer.
-fn reduced<T>(
-    original: &Report,
-    wanted: &Shared<'_>,
-    whole: &Payload,
-    report: &Report,
-    reduce: impl FnOnce(&mut Selection<'_>, &Objects<'_>) -> Option<T>,
-) -> Option<T> {
-    let incident = wanted.find_in(&report.diagnosis)?;
-    let sender = Sender { report, answer: &incident.answer, claims: claims(report).collect(), pod_counts: pod_counts(&report.cluster) };
-    let outline = Outline::new(whole, report);
-    let mut cited: BTreeSet<usize> = incident.quoted.iter().filter_map(|it| outline.line_of(*it)).collect();
+fn reduced(
+    subject: &Subject<'_>,
+    whole: &Draft,
+    wanted: &Wanted<'_>,
+    reduce: impl FnOnce(&mut Selection<'_>, &Objects<'_>),
+) -> Option<Draft> {
+    let report = &whole.report;
+    let incidents: Vec<Shared<'_>> =
+        subject.incidents.iter().map(|at| Shared::at(subject.report, *at)?.find_in(report)).collect::<Option<_>>()?;
+    let sender = Sender { report, incidents: &incidents, claims: claims(report).collect(), pod_counts: pod_counts(&report.cluster) };
+    let outline = Outline::new(whole);
+    let mut cited = wanted.lines_of(&outline);
+    cited.extend(incidents.iter().flat_map(|incident| &incident.quoted).filter_map(|line| outline.line_of(*line)));
     let totals = outline.blocks().find(|block| Totals::in_block(block.report).is_some());
     cited.extend(totals.map(|block| block.lines.start));
-    let accepts = |it: &Report| sender.accepts(it);
+    let accepts = |excerpt: &Report| sender.accepts(excerpt);
     let mut selection = Selection::new(&outline, cited, &accepts);
-    selection.marks.filters_lists = true;
-    if totals.is_none() {
-        selection.marks.totals = Some(Named { name: "excerpt".to_owned(), text: Totals::of(original).to_text() });
-    }
-    let objects = Objects::new(report, &incident, &selection);
-    reduce(&mut selection, &objects)
+    selection.marks.filters_lists = subject.totals.is_some();
+    let remark = |sender: Totals| Named { name: "excerpt".to_owned(), text: sender.to_text(&report.cluster) };
+    selection.marks.totals = subject.totals.filter(|_| totals.is_none()).map(remark);
+    let objects = Objects::new(report, &incidents, subject.namespace, &selection);
+    reduce(&mut selection, &objects);
+    selection.finish()
 }
 
-/// `None` if there is nothing to leave out.
-fn without_other_namespaces(selection: &mut Selection<'_>, objects: &Objects<'_>) -> Option<(Payload, Report)> {
-    let report = selection.widen(objects.other_namespaces(selection))?;
-    Some((selection.payload(), report))
-}
-
-/// Leaves out objects, free text and fields, until the link fits into a chat message or nothing more can go.
-fn shortest(selection: &mut Selection<'_>, objects: &Objects<'_>, report: &Report) -> Payload {
-    selection.marks.is_compact = true;
-    selection.widen(objects.steps(selection));
-    drop_free_text(selection, report);
-    let payload = selection.payload();
-    if fits_chat(&payload) || !could_fit(selection, objects, MOST) {
-        return payload;
+/// Leaves out fields and further objects, until the link fits into a chat message or nothing more can go.
+fn remove_fields(selection: &mut Selection<'_>, objects: &Objects<'_>) {
+    if fits_chat(&selection.payload()) || !could_fit(selection, objects, MOST) {
+        return;
     }
     for cut in details::CUTS {
         selection.widen(details::steps(selection, objects, cut));
-        let payload = selection.payload();
-        if fits_chat(&payload) {
-            return payload;
+        if fits_chat(&selection.payload()) {
+            return;
         }
     }
-    selection.refine(objects.uncounted_steps(selection), |lines| objects.owner_near(lines).map(|id| group(&report.cluster, id)));
+    let (cluster, text) = (&selection.outline.report.cluster, &selection.outline.lines);
+    selection
+        .refine(objects.uncounted_steps(selection).into_values().flatten(), |lines| objects.owner_near(lines).map(|id| group(cluster, id)));
     if !could_fit(selection, objects, COMFORTABLE) {
-        return selection.payload();
+        return;
     }
-    let text = &selection.outline.lines;
     for cut in details::CUTS {
         if fits_chat(&selection.payload()) {
-            break;
+            return;
         }
         let kind_and_key = |lines: &Lines| (objects.owner_near(lines).map(|id| &id.kind), Field::leaf(lines.clone()).key(text));
-        selection.refine(details::steps(selection, objects, cut), kind_and_key);
+        selection.refine(details::steps(selection, objects, cut).into_values().flatten(), kind_and_key);
     }
-    selection.payload()
 }
 
 /// Whether the link would have at most this length without any optional field. If not, the analyses that leave out fields cannot help.
 fn could_fit(selection: &Selection<'_>, objects: &Objects<'_>, max_len: usize) -> bool {
     let steps = details::CUTS.into_iter().flat_map(|cut| details::steps(selection, objects, cut).into_values());
-    fits(&selection.unverified_without(&steps.flatten().collect::<Vec<_>>()), max_len)
+    fits(&selection.unverified_with(&steps.flatten().collect::<Vec<Edit>>()), max_len)
 }
 
 /// A namespace and a name without generated suffixes.
-type Group<'a> = (Option<&'a str>, &'a str);
+pub(super) type Group<'a> = (Option<&'a str>, &'a str);
 
-fn group<'a>(cluster: &'a Cluster, id: &'a ObjectRef) -> Group<'a> {
+pub(super) fn group<'a>(cluster: &'a Cluster, id: &'a ObjectRef) -> Group<'a> {
     let name = match cluster.pods.get(id) {
         Some(pod) => WorkloadId::around(pod).name(),
         None => without_generated(&id.name, matches!(id.kind, Kind::Pod | Kind::EndpointSlice)),
@@ -128,7 +141,7 @@ fn group<'a>(cluster: &'a Cluster, id: &'a ObjectRef) -> Group<'a> {
 /// The report of the sender, which an excerpt must not contradict.
 struct Sender<'a> {
     report: &'a Report,
-    answer: &'a Answer<'a>,
+    incidents: &'a [Shared<'a>],
     claims: BTreeSet<Claim<'a>>,
     pod_counts: BTreeMap<Group<'a>, usize>,
 }
@@ -138,7 +151,7 @@ type Claim<'a> = (Option<&'a ObjectRef>, &'a str);
 
 impl Sender<'_> {
     fn accepts(&self, excerpt: &Report) -> bool {
-        self.answer.is_in(&excerpt.diagnosis)
+        self.incidents.iter().all(|incident| incident.answer.is_in(excerpt))
             && unread_lines(excerpt) <= unread_lines(self.report)
             && claims(excerpt).all(|it| self.claims.contains(&it))
             && pod_counts(&excerpt.cluster).into_iter().all(|(group, count)| {

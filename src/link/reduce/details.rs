@@ -1,7 +1,7 @@
 //! The fields that the link for one incident does without if it is too long for a chat.
 
-use crate::link::one_incident::objects::Objects;
 use crate::link::reduce::fields::Field;
+use crate::link::reduce::objects::Objects;
 use crate::link::reduce::{Selection, Steps};
 
 /// The fields that say what an object is, what state it is in and what it calls, in YAML and in a description. Keys are in lower case.
@@ -71,7 +71,7 @@ pub(super) fn steps(selection: &Selection<'_>, objects: &Objects<'_>, cut: Cut) 
                 };
                 if cut == Cut::Undrawn && step == Step::Volumes {
                     let tokens = field.inner(&selection.outline.lines).into_iter().filter(|volume| is_token(volume, selection));
-                    steps.entry((Step::Defaults, true)).or_default().extend(tokens.map(|volume| volume.lines));
+                    steps.entry((Step::Defaults, true)).or_default().extend(tokens.map(|volume| volume.lines.into()));
                 }
                 let own = match step {
                     Step::Rest | Step::Defaults => Cut::Undrawn,
@@ -79,7 +79,7 @@ pub(super) fn steps(selection: &Selection<'_>, objects: &Objects<'_>, cut: Cut) 
                     _ => Cut::Bystanders,
                 };
                 if own == cut && field.can_be_dropped() && selection.is_kept(&field.lines) && !selection.is_cited(&field.lines) {
-                    steps.entry((step, !is_cause)).or_default().push(field.lines);
+                    steps.entry((step, !is_cause)).or_default().push(field.lines.into());
                 }
             }
         }

@@ -1,14 +1,14 @@
-//! The objects in the link for one incident: those that it quotes or draws, and the steps that add others.
+//! The objects in the share of some incidents: those that they quote or draw, and the steps that add others.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
-use crate::link::free_text::proof_spans;
-use crate::link::one_incident::answer::Shared;
-use crate::link::one_incident::{Group, group};
+use crate::link::reduce::answer::Shared;
+use crate::link::reduce::incidents::{Group, group};
 use crate::link::reduce::outline::{Block, Item, Outline};
+use crate::link::reduce::quotes::proof_spans;
 use crate::link::reduce::{Lines, Selection, Steps};
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Relation, State};
@@ -65,9 +65,8 @@ pub(super) enum Elsewhere {
 
 pub(super) struct Objects<'a> {
     cluster: &'a Cluster,
-    /// The object that a line shows, or that an event or a log is about.
     owners: BTreeMap<usize, &'a ObjectRef>,
-    cause: Option<Group<'a>>,
+    causes: BTreeSet<Group<'a>>,
     /// The groups that the findings name or affect.
     named: BTreeSet<Group<'a>>,
     /// Those, and the groups that they call or quote.
@@ -82,20 +81,24 @@ pub(super) struct Objects<'a> {
 }
 
 impl<'a> Objects<'a> {
-    pub(super) fn new(report: &'a Report, incident: &Shared<'a>, selection: &Selection<'_>) -> Self {
+    /// All objects of `namespace` count as named.
+    pub(super) fn new(report: &'a Report, incidents: &[Shared<'a>], namespace: Option<&str>, selection: &Selection<'_>) -> Self {
         let cluster = &report.cluster;
-        let findings = || incident.findings.iter().copied();
+        let findings = || incidents.iter().flat_map(|incident| &incident.findings).copied();
+        let roots = || incidents.iter().filter_map(|incident| incident.findings.first().copied());
         let is_cited = |span: Span| selection.outline.line_of(span).is_some_and(|line| selection.cited.contains(&line));
         let called = cluster.graph.links().iter().filter(|link| is_cited(link.field.span)).flat_map(|link| link.targets.iter());
-        let named: BTreeSet<_> = findings().flat_map(Finding::objects).chain(incident.affected).map(|id| group(cluster, id)).collect();
+        let chosen = cluster.pods.keys().chain(cluster.others.keys()).filter(|id| namespace.is_some() && id.home() == namespace);
+        let affected = incidents.iter().flat_map(|incident| incident.affected).chain(chosen);
+        let named: BTreeSet<_> = findings().flat_map(Finding::objects).chain(affected).map(|id| group(cluster, id)).collect();
         let mut objects = Self {
             cluster,
             owners: cluster.states().flat_map(|state| owners(state, selection.outline)).collect(),
-            cause: findings().next().map(|root| group(cluster, &root.subject)),
+            causes: roots().map(|root| group(cluster, &root.subject)).collect(),
             involved: called.map(|id| group(cluster, id)).chain(named.iter().copied()).collect(),
             named,
-            counted: findings().take(1).flat_map(fellows).map(|id| group(cluster, id)).collect(),
-            old_revisions: findings().take(1).flat_map(|root| old_revisions(cluster, &root.subject)).collect(),
+            counted: roots().flat_map(fellows).map(|id| group(cluster, id)).collect(),
+            old_revisions: roots().flat_map(|root| old_revisions(cluster, &root.subject)).collect(),
             evidence: findings().flat_map(proof_spans).filter_map(|span| selection.outline.line_of(span)).collect(),
             clock: cluster.now.as_ref().and_then(|now| selection.outline.line_of(now.span)),
         };
@@ -121,7 +124,7 @@ impl<'a> Objects<'a> {
     }
 
     pub(super) fn is_of_cause(&self, id: &ObjectRef) -> bool {
-        self.cause == Some(group(self.cluster, id))
+        self.causes.contains(&group(self.cluster, id))
     }
 
     /// The items of the namespaces in which the incident has no object and no neighbour. Namespaces go whole, so that what stays is
@@ -151,7 +154,7 @@ impl<'a> Objects<'a> {
                         Some(namespace) if platform.contains(namespace) => Elsewhere::Platform,
                         Some(_) => Elsewhere::Rest,
                     };
-                    steps.entry(step).or_default().push(item.lines.clone());
+                    steps.entry(step).or_default().push(item.lines.clone().into());
                 }
             }
         }
@@ -178,7 +181,10 @@ impl<'a> Objects<'a> {
             {
                 let mut add = |step: Step| {
                     let step = if self.clock.is_some_and(|line| item.lines.contains(&line)) { step.min(Step::Clock) } else { step };
-                    steps.entry(if is_quoted_list { step.min(Step::QuotedLists) } else { step }).or_default().push(item.lines.clone());
+                    steps
+                        .entry(if is_quoted_list { step.min(Step::QuotedLists) } else { step })
+                        .or_default()
+                        .push(item.lines.clone().into());
                 };
                 let Some(id) = self.owner(block, item) else {
                     // Logs are reduced as free text.
@@ -211,7 +217,7 @@ impl<'a> Objects<'a> {
                     None if id.kind == Kind::Node => Step::Nodes,
                     _ if callers.contains(&own) => Step::Callers,
                     _ if second_namespace == Some(own) => Step::SecondNamespace,
-                    None if self.cause.is_some_and(|(namespace, _)| namespace == own.0) => Step::SameNamespace,
+                    None if self.causes.iter().any(|(namespace, _)| *namespace == own.0) => Step::SameNamespace,
                     None => Step::OtherDrawn,
                     Some(_) if matches!(id.kind, Kind::PersistentVolume | Kind::PersistentVolumeClaim | Kind::Lease) => {
                         Step::VolumesAndLeases
@@ -229,7 +235,7 @@ impl<'a> Objects<'a> {
     pub(super) fn uncounted_steps(&self, selection: &Selection<'_>) -> Steps<Step> {
         let mut steps = self.steps(selection);
         for items in steps.values_mut() {
-            items.retain(|lines| self.owner_near(lines).is_none_or(|id| !self.counted.contains(&group(self.cluster, id))));
+            items.retain(|item| self.owner_near(&item.lines).is_none_or(|id| !self.counted.contains(&group(self.cluster, id))));
         }
         steps
     }
@@ -310,7 +316,8 @@ fn step_of_kind(kind: &Kind, is_of_cause: bool) -> Option<Step> {
     }
 }
 
-fn owners<'a>(cluster: &'a Cluster, outline: &Outline<'_>) -> BTreeMap<usize, &'a ObjectRef> {
+/// The object that a line shows, or that an event or a log is about.
+pub(in crate::link) fn owners<'a>(cluster: &'a Cluster, outline: &Outline<'_>) -> BTreeMap<usize, &'a ObjectRef> {
     let pods = cluster.pods.values().map(|pod| (&pod.id, pod.sightings.as_slice()));
     let nodes = cluster.nodes.values().map(|node| (&node.id, node.sightings.as_slice()));
     let others = cluster.others.values().map(|other| (&other.id, other.sightings.as_slice()));

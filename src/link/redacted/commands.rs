@@ -7,7 +7,7 @@ use std::ops::Range;
 use crate::base::command_line::clients::{is_other_tool, is_tool, is_wrapper, program};
 use crate::base::command_line::{CommandLine, LOG_VIEWERS};
 use crate::base::shell::{self, Token};
-use crate::link::outgoing::requests::{Numbers, Requests};
+use crate::link::redacted::requests::{Numbers, Requests};
 use crate::parse::log::access::METHODS;
 use crate::redact::personal::private_values;
 use crate::redact::{MASK, replace_ranges};

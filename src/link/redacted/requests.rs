@@ -5,13 +5,14 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::parse::log::access::{METHODS, Request, is_id, is_probe_segment};
+use crate::parse::log::access::{MAX_SEGMENTS, METHODS, Request, is_id, is_probe_segment};
 use crate::parse::log::line::Body;
 use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::shapes::line;
 use crate::parse::log::timing::common_log_time;
 use crate::parse::record::Level;
 use crate::redact::MASK;
+use crate::redact::personal::private_values;
 
 /// Further values share one number, so that memory does not grow with the log.
 const MAX_NUMBERED: usize = 100_000;
@@ -46,11 +47,13 @@ impl Numbers {
 pub(super) struct Requests {
     segments: Numbers,
     clients: Numbers,
+    /// The routes that keep their words, with `*` for each id.
+    pub named_routes: BTreeSet<String>,
 }
 
 impl Requests {
     pub(super) fn without_numbers() -> Self {
-        Self { segments: Numbers::omitted(), clients: Numbers::omitted() }
+        Self { segments: Numbers::omitted(), clients: Numbers::omitted(), ..Self::default() }
     }
 
     pub(super) fn client(&self, address: &str) -> String {
@@ -138,13 +141,17 @@ impl Requests {
     }
 
     /// `/api/users/4711/orders?page=2` becomes `/api/users/1/~2`: words still make distinct routes, and ids do not. A probe stays
-    /// recognisable.
+    /// recognisable, and so does a route that the answer names.
     pub(super) fn route(&self, target: &str) -> String {
         let segments = target.split(['?', ';', '#']).next().unwrap_or_default().split('/');
         let first_word = 1 + segments.clone().skip(1).take_while(|segment| is_api_prefix(segment)).count();
+        let is_named = self.named_routes.contains(&Request { path: target, ..Request::default() }.route());
         let shared = |(place, segment): (usize, &str)| {
             let is_start = (1..first_word).contains(&place) || place == first_word && is_plain_word(segment);
-            let stays = is_start || matches!(segment, "" | "*") || is_probe_segment(segment);
+            let stays = is_start
+                || (is_named && place <= MAX_SEGMENTS && !is_id(segment) && private_values(segment).is_empty())
+                || matches!(segment, "" | "*")
+                || is_probe_segment(segment);
             if stays { segment.to_owned() } else { self.segments.placeholder(if is_id(segment) { "" } else { "~" }, segment) }
         };
         segments.enumerate().map(shared).collect::<Vec<_>>().join("/")

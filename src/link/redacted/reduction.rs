@@ -6,10 +6,12 @@ use std::ops::Range;
 
 use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
+use crate::diagnose::diagnosis::Diagnosis;
 use crate::ingest::prompt::prompted;
-use crate::link::outgoing::commands::{Commands, possible_names};
-use crate::link::outgoing::needed_names::Values;
-use crate::link::outgoing::requests::{Numbers, Requests};
+use crate::link::draft::Place;
+use crate::link::redacted::commands::{Commands, possible_names};
+use crate::link::redacted::needed_names::Values;
+use crate::link::redacted::requests::{Numbers, Requests};
 use crate::model::cluster::Cluster;
 use crate::model::comparison::stated_differences;
 use crate::model::log_fact::{LogFact, entries_of};
@@ -17,9 +19,6 @@ use crate::redact::literals::Literals;
 use crate::redact::personal::{client_addresses, personal_fields, private_values};
 use crate::redact::{MASK, replace_ranges};
 use crate::report::Report;
-
-/// The index of a source in its report, and the number of a line.
-pub(super) type Place = (u32, u32);
 
 /// Stands for a response that Porthole cannot judge.
 const RESPONSE: &str = "(response omitted)";
@@ -73,8 +72,9 @@ impl Reduction {
             reduction.learn_public(cluster);
             reduction.learn_private(cluster);
         }
-        for (cluster, _) in report.clusters() {
+        for (cluster, diagnosis) in report.clusters() {
             reduction.learn_responses(cluster);
+            reduction.requests.named_routes.extend(named_routes(cluster, diagnosis));
         }
         reduction
     }
@@ -281,6 +281,19 @@ impl Reduction {
     fn numbered_mask(&self, value: &str) -> String {
         self.values.placeholder(MASK, value)
     }
+}
+
+/// The routes that a title, a doubt or the impact of an incident names.
+fn named_routes(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<String> {
+    let sentences = diagnosis
+        .findings
+        .iter()
+        .map(|finding| &finding.title)
+        .chain(&diagnosis.doubt)
+        .chain(diagnosis.incidents.iter().flat_map(|incident| &incident.hit));
+    let named: BTreeSet<&str> = sentences.flat_map(|sentence| sentence.en.split([' ', ',', ';', '`'])).collect();
+    let flows = cluster.states().flat_map(|state| &state.provenance.traffic).flat_map(|log| log.flows.values());
+    flows.filter_map(|flow| flow.route.as_deref()).filter(|route| named.contains(route)).map(str::to_owned).collect()
 }
 
 fn is_in(blocks: &BTreeMap<Place, u32>, place @ (source, line): Place) -> bool {

@@ -1,4 +1,4 @@
-//! What the link for one incident is about, and what its recipient must read exactly as the sender does.
+//! What the share of an incident is about, and what its recipient must read exactly as the sender does.
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
@@ -6,8 +6,11 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Severity};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::{chain_steps, glance};
-use crate::link::free_text::proof_spans;
+use crate::link::reduce::quotes::proof_spans;
+use crate::link::story;
+use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
+use crate::report::Report;
 
 /// An open incident, or the earlier one that the headline is about.
 pub(super) struct Shared<'a> {
@@ -23,6 +26,8 @@ pub(super) struct Shared<'a> {
 pub(super) struct Answer<'a> {
     /// The headline first.
     sentences: Vec<&'a Phrase>,
+    /// Its times and counts.
+    story: Vec<String>,
     affected: &'a [ObjectRef],
     rank: (Severity, Confidence),
     is_proved: bool,
@@ -31,7 +36,8 @@ pub(super) struct Answer<'a> {
 
 impl<'a> Shared<'a> {
     /// The incident with this index. Without open incidents, the earlier one.
-    pub(super) fn at(diagnosis: &'a Diagnosis, index: usize) -> Option<Self> {
+    pub(super) fn at(report: &'a Report, index: usize) -> Option<Self> {
+        let diagnosis = &report.diagnosis;
         let Some(incident) = diagnosis.incidents.get(index) else {
             let (note, past) = diagnosis.leading_past_incident().filter(|_| diagnosis.incidents.is_empty())?;
             let quoted = note.evidence.iter().take(past.proofs.len() + 1).map(|line| line.span).collect();
@@ -40,30 +46,37 @@ impl<'a> Shared<'a> {
         let findings: Vec<&Finding> = incident.findings().filter_map(|at| diagnosis.findings.get(at)).collect();
         let mut quoted: Vec<Span> = proof_spans(findings.first()?).collect();
         quoted.extend(chain_steps::lines(diagnosis, incident).into_values().filter_map(|lines| Some(lines.first()?.span)));
-        Some(Self { findings, affected: &incident.affected, quoted, answer: Answer::of_open(diagnosis, incident) })
+        Some(Self { findings, affected: &incident.affected, quoted, answer: Answer::of_open(report, incident) })
     }
 
     /// The same incident in the diagnosis of an excerpt.
-    pub(super) fn find_in<'b>(&self, excerpt: &'b Diagnosis) -> Option<Shared<'b>> {
+    pub(super) fn find_in<'b>(&self, report: &'b Report) -> Option<Shared<'b>> {
+        let excerpt = &report.diagnosis;
         let (headline, subject) = (*self.answer.sentences.first()?, &self.findings.first()?.subject);
         if excerpt.incidents.is_empty() {
-            return Shared::at(excerpt, 0).filter(|past| past.answer.sentences.first() == Some(&headline));
+            return Shared::at(report, 0).filter(|past| past.answer.sentences.first() == Some(&headline));
         }
         let is_same = |incident: &Incident| {
             incident.headline == *headline && excerpt.findings.get(incident.root).is_some_and(|root| root.subject == *subject)
         };
-        Shared::at(excerpt, excerpt.incidents.iter().position(is_same)?)
+        // The cause may depend on a masked value, and then has other words.
+        let is_of_workload = |incident: &Incident| {
+            excerpt.findings.get(incident.root).is_some_and(|root| WorkloadId::of(&root.subject).is_same(WorkloadId::of(subject)))
+        };
+        Shared::at(report, excerpt.incidents.iter().position(is_same).or_else(|| excerpt.incidents.iter().position(is_of_workload))?)
     }
 }
 
 impl<'a> Answer<'a> {
-    fn of_open(diagnosis: &'a Diagnosis, incident: &'a Incident) -> Self {
+    fn of_open(report: &'a Report, incident: &'a Incident) -> Self {
+        let diagnosis = &report.diagnosis;
         let root = diagnosis.findings.get(incident.root);
         let effects =
             chain_steps::effects(diagnosis, incident).filter_map(|it| Some([&diagnosis.findings.get(it.finding)?.title, &it.because]));
         let cause = root.into_iter().flat_map(|it| [&it.title, &it.why, &it.fix]);
         Self {
             sentences: std::iter::once(&incident.headline).chain(cause).chain(effects.flatten()).chain(&incident.hit).collect(),
+            story: story::of_incident(&report.cluster, diagnosis, incident),
             affected: &incident.affected,
             rank: (incident.severity, incident.confidence),
             is_proved: glance::is_proved(diagnosis, incident),
@@ -75,13 +88,15 @@ impl<'a> Answer<'a> {
     fn of_past(diagnosis: &'a Diagnosis) -> Option<Self> {
         let (note, past) = diagnosis.leading_past_incident()?;
         let sentences = std::iter::once(&note.title).chain(&past.happened).chain(&past.proofs).chain(&past.missing).collect();
-        Some(Self { sentences, affected: &[], rank: (note.severity, note.confidence), is_proved: true, edits: 0 })
+        Some(Self { sentences, story: Vec::new(), affected: &[], rank: (note.severity, note.confidence), is_proved: true, edits: 0 })
     }
 
-    pub(super) fn is_in(&self, excerpt: &Diagnosis) -> bool {
-        if excerpt.incidents.is_empty() {
-            return Answer::of_past(excerpt).is_some_and(|past| past == *self);
+    pub(super) fn is_in(&self, excerpt: &Report) -> bool {
+        let incidents = &excerpt.diagnosis.incidents;
+        if incidents.is_empty() {
+            return Answer::of_past(&excerpt.diagnosis).is_some_and(|past| past == *self);
         }
-        excerpt.incidents.iter().any(|incident| Answer::of_open(excerpt, incident) == *self)
+        let mut namesakes = incidents.iter().filter(|incident| self.sentences.first() == Some(&&incident.headline));
+        namesakes.any(|incident| Answer::of_open(excerpt, incident) == *self)
     }
 }

@@ -1,0 +1,58 @@
+//! A text that may be shared, with the diagnosis that its recipient will get.
+
+use crate::base::span::Span;
+use crate::ingest::link_format::Payload;
+use crate::link::contents::{NAME, PREFIX};
+use crate::link::notes::Notes;
+use crate::report::Report;
+use crate::session::Session;
+
+/// The index of a source in the sender's report, and the number of a line.
+pub(super) type Place = (u32, u32);
+
+pub(super) struct Draft {
+    pub payload: Payload,
+    /// Where each line of each text comes from. A line that Porthole has added has the number 0.
+    pub origins: Vec<Place>,
+    pub session: Session,
+    pub report: Report,
+}
+
+impl Draft {
+    /// Analyses the payload, which is the costliest step of sharing.
+    pub(super) fn new(payload: Payload, origins: Vec<Place>) -> Self {
+        Self::numbered_from(0, payload, origins)
+    }
+
+    pub(super) fn numbered_from(first: u32, payload: Payload, origins: Vec<Place>) -> Self {
+        let mut session = Session::default();
+        session.number_from(first);
+        let notes = Notes::read(&payload.notes, NAME);
+        session.correct(notes.corrections);
+        session.dismiss(notes.dismissals);
+        if payload.is_too_large() {
+            for named in &payload.texts {
+                session.add(&[PREFIX, &named.name].concat(), named.text.clone().into_bytes());
+            }
+        } else {
+            session.add(NAME, payload.loose_file());
+        }
+        let mut report = session.analyze();
+        report.select_cluster(notes.cluster);
+        Self { payload, origins, session, report }
+    }
+
+    /// Like [`Session::line_text`], with the name and the number that the line has for the sender.
+    pub(super) fn line_text(&self, span: Span) -> (String, u32, String) {
+        let (source, number, text) = self.session.line_text(span);
+        let name = source.strip_prefix(PREFIX).unwrap_or(&source);
+        let before = self
+            .report
+            .sources
+            .iter()
+            .take(span.source.0.saturating_sub(self.session.first) as usize)
+            .map(|earlier| earlier.lines as usize);
+        let origin = self.origins.get((before.sum::<usize>() + number as usize).saturating_sub(1));
+        (name.to_owned(), origin.map_or(number, |(_, line)| *line), text)
+    }
+}

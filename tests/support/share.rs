@@ -1,0 +1,72 @@
+//! Shares a report as the terminal program and the page do.
+
+use porthole::base::i18n::Lang;
+use porthole::ingest::link_format::Payload;
+use porthole::internal::{Contents, CoverDraft, Outgoing, Scope};
+use porthole::link::contents::NAME;
+use porthole::link::names::aliases;
+use porthole::link::notes::Notes;
+use porthole::redact::aliases::HideOptions;
+use porthole::report::Report;
+use porthole::session::Session;
+use porthole::ui::worker::protocol::{AnalysisOptions, Response};
+use porthole::ui::worker::sharing::{Review, Sharing, SharingRequest, TextForm};
+use porthole::ui::worker::state::WorkerState;
+
+pub const HIDE_ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
+
+pub fn file(session: &Session, report: &Report) -> Outgoing {
+    Outgoing::new(session, report, &Contents::default())
+}
+
+pub fn link(session: &Session, report: &Report, scope: Scope) -> Outgoing {
+    let whole = Outgoing::new(session, report, &scope.into());
+    whole.for_link().unwrap_or(whole)
+}
+
+pub fn hidden(outgoing: &Outgoing, report: &Report, hide: HideOptions) -> Outgoing {
+    outgoing.with_aliases(&mut aliases(&[report], &outgoing.quotes, hide))
+}
+
+/// All its texts, without their names.
+pub fn text(outgoing: &Outgoing) -> String {
+    outgoing.payload().texts.iter().map(|named| named.text.as_str()).collect()
+}
+
+/// What the recipient of a link gets.
+pub fn opened(payload: &Payload) -> (Session, Report) {
+    let notes = Notes::read(&payload.notes, NAME);
+    let mut session = Session::default();
+    session.add(NAME, format!("https://porthole.test/#d={}", payload.link()).into_bytes());
+    session.correct(notes.corrections);
+    session.dismiss(notes.dismissals);
+    let report = session.analyze();
+    (session, report)
+}
+
+/// The page's worker after one paste.
+pub fn worker(text: &str) -> WorkerState {
+    let mut worker = WorkerState::default();
+    worker.add("paste", Box::new(text.as_bytes().to_vec()));
+    worker.analyze(AnalysisOptions::default());
+    worker
+}
+
+pub fn review(worker: &WorkerState, sharing: &Sharing) -> Review {
+    match worker.answer_sharing(&SharingRequest::Review(sharing.clone())) {
+        Some(Response::Review(review)) => review,
+        other => panic!("{other:?}"),
+    }
+}
+
+pub fn form(worker: &WorkerState, sharing: &Sharing, form: TextForm, lang: Lang) -> String {
+    match worker.answer_sharing(&SharingRequest::Text { sharing: sharing.clone(), form, is_chinese: lang == Lang::Zh }) {
+        Some(Response::Text(text)) => text,
+        other => panic!("{other:?}"),
+    }
+}
+
+/// The summary of the whole diagnosis with one incident open.
+pub fn summary(worker: &WorkerState, incident: usize, lang: Lang, hide: HideOptions) -> String {
+    form(worker, &Sharing { hide, cover: CoverDraft { incident, ..CoverDraft::default() }, ..Sharing::default() }, TextForm::Summary, lang)
+}
