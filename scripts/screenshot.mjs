@@ -35,9 +35,10 @@ try {
   const sender = await open('en-US');
   await sender.locator('.start-preview').click();
   await take(sender, '.dg-step.is-cause', 'map');
-  await sender.getByText('Share', { exact: true }).click();
-  await sender.getByRole('button', { name: 'Share a file' }).click();
+  await sender.locator('#share').click();
+  await sender.getByLabel('What to share').selectOption({ label: 'The whole diagnosis' });
   await sender.getByLabel('Your note').fill('Can we raise the limit of redis, or is this a leak?');
+  await sender.locator('.share[aria-busy=false] .share-more > summary').click();
   const [download] = await Promise.all([sender.waitForEvent('download'), sender.getByRole('button', { name: /^Porthole file/ }).click()]);
   const recipient = await open('en-US');
   await recipient.locator('input[type=file]').setInputFiles({ name: download.suggestedFilename(), mimeType: '', buffer: readFileSync(await download.path()) });

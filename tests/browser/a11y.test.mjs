@@ -5,13 +5,14 @@ import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { corpus } from './corpus.mjs';
 import { details, drawer, linesCome, openLesson, openStages, part, press, refusal, showView, unfold } from './lesson.mjs';
+import { closeShare, shareOptions } from './sharing.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
 // The screens that one page goes through. Each step starts where the previous one ended.
 const screens = [
   { name: 'result', go: async () => {} },
-  ...['outputs', 'learn', 'more-menu', 'export'].map((id) => ({
+  ...['outputs', 'learn', 'more-menu'].map((id) => ({
     name: `the menu ${id}`,
     async go(page) {
       await page.locator(`#${id}-open`).click();
@@ -19,9 +20,16 @@ const screens = [
     },
   })),
   {
-    name: 'a selected part',
+    name: 'the Share dialog',
     async go(page) {
       await page.keyboard.press('Escape');
+      await shareOptions(page);
+    },
+  },
+  {
+    name: 'a selected part',
+    async go(page) {
+      await closeShare(page);
       await part(page, /^etcd quorum|^etcd 法定人数/).click();
     },
   },

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { part, together } from './lesson.mjs';
+import { homeworkLink } from './sharing.mjs';
 
 // Opens the lesson view for the lesson's cluster, with every step chosen.
 async function lesson(t, options = {}) {
@@ -197,8 +198,7 @@ test('the step about Services draws a line from kube-dns to each CoreDNS pod', a
 
 test('the link for the class shows neither the diagnosis nor the solutions', async (t) => {
   const trainer = await lesson(t, { isHosted: true });
-  await trainer.getByRole('button', { name: 'Link for the class' }).click();
-  const url = await trainer.locator('#modal').getByRole('textbox', { name: /^Link/ }).inputValue();
+  const url = await homeworkLink(trainer);
   const { page } = await openPage(t, { url });
   await page.locator('.question').first().waitFor();
   assert.doesNotMatch(await page.title(), /etcd/);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addressBecomes, openPage } from './browser.mjs';
+import { homeworkLink } from './sharing.mjs';
 
 test('on a phone, the text is readable above three buttons, and Next shows the answer first', async (t) => {
   const { page } = await openPage(t, { view: 'lesson;class=open;cluster=example', viewport: { width: 390, height: 844 } });
@@ -39,8 +40,7 @@ test('the link for the class has only the picked questions', async (t) => {
   await page.getByText('Pick questions (3 of 15)').waitFor();
   const asked = await page.locator('.question-ask').allTextContents();
   assert.equal(asked.length, 3);
-  await page.getByRole('button', { name: 'Link for the class' }).click();
-  const url = await page.locator('#modal').getByRole('textbox', { name: /^Link/ }).inputValue();
+  const url = await homeworkLink(page);
   const learner = (await openPage(t, { url })).page;
   await learner.locator('.question').first().waitFor();
   assert.deepEqual(await learner.locator('.question-ask').allTextContents(), asked);

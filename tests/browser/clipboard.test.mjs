@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { address, mapToLoopback, openPage } from './browser.mjs';
 import { press, together } from './lesson.mjs';
+import { openShare, sharedLink } from './sharing.mjs';
 
 const HOST = 'tools.test';
 mapToLoopback(HOST);
@@ -48,6 +49,16 @@ test('on plain HTTP, copying works inside a dialog', async (t) => {
   await command.getByText('Copied').waitFor();
   assert.ok(await hasFocus(command.getByRole('button')));
   assert.equal(await pasted(page), await command.locator('code').textContent());
+});
+
+test('on plain HTTP, a link is copied with its headline', async (t) => {
+  const page = await openDiagnosis(t, HOST);
+  const dialog = await openShare(page);
+  await dialog.getByRole('button', { name: 'Copy link' }).click();
+  await dialog.getByRole('button', { name: 'Copied' }).waitFor();
+  const [headline, link] = (await pasted(page)).split('\n');
+  assert.match(headline, /^Porthole: etcd is missing/);
+  assert.equal(link, await sharedLink(page));
 });
 
 test('if the selection cannot be copied either, a message says so until a copy works', async (t) => {

@@ -1,18 +1,18 @@
 // Exported files are complete, valid, safe for any paste, and made without network requests.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { test } from 'node:test';
 import { openPage, paste, watchedPage } from './browser.mjs';
 import { language, openLesson, press, showView } from './lesson.mjs';
+import { closeShare, openShare, saveShared, shareReady } from './sharing.mjs';
 
-const opener = (page) => page.locator('.export > summary');
-const said = (page) => page.locator('.menu[open] .export-said');
+const said = (page) => page.locator('.share .export-said');
 
-// Clicks a button of the menu and resolves to { name, body } of the file that the browser saves.
+// Clicks a button of the Share dialog and resolves to { name, body } of the file that the browser saves.
 async function take(page, name) {
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
-  await said(page).filter({ hasText: download.suggestedFilename() }).waitFor();
-  return { name: download.suggestedFilename(), body: await readFile(await download.path()) };
+  const path = await saveShared(page, name);
+  return { name: basename(path), body: await readFile(path) };
 }
 
 // Parses a file as XML and applies `look` to the result.
@@ -101,8 +101,8 @@ for (const scheme of ['http', 'file']) {
 test('drawings for other programs, and the report, in both languages', async (t) => {
   const { page } = await openLesson(t);
   for (const { lang, rows, missing } of [
-    { lang: 'English', rows: { edit: 'Editable diagram', report: 'Report', copy: 'Copy' }, missing: 'expected here, not in the list' },
-    { lang: '中文', rows: { edit: '可编辑的图', report: '诊断报告', copy: '复制' }, missing: '本应在此，列表中没有' },
+    { lang: 'English', rows: { edit: 'Editable diagram', report: 'Report', copy: 'Copy', json: /^Save as JSON/ }, missing: 'expected here, not in the list' },
+    { lang: '中文', rows: { edit: '可编辑的图', report: '诊断报告', copy: '复制', json: /^保存为 JSON/ }, missing: '本应在此，列表中没有' },
   ]) {
     await language(page, lang).click();
     const mermaid = await take(page, `${rows.edit}: Mermaid`);
@@ -117,11 +117,6 @@ test('drawings for other programs, and the report, in both languages', async (t)
     assert.deepEqual([cells[0], cells[2]], ['mxfile', 0]);
     assert.ok(cells[1] > 20, `${cells[1]} shapes`);
 
-    const json = await take(page, `${rows.report}: JSON`);
-    const report = JSON.parse(json.body.toString());
-    assert.equal(report.schema, 1);
-    assert.ok(report.findings.some((it) => it.rule === 'etcd-member-missing'));
-    assert.match(json.name, /^porthole(-[\w.-]+)?\.json$/);
     const markdown = await take(page, `${rows.report}: Markdown`);
     assert.match(markdown.body.toString(), lang === 'English' ? /etcd is missing on xos-hnbk692u/ : /xos-hnbk692u 上缺少 etcd/);
 
@@ -136,6 +131,13 @@ test('drawings for other programs, and the report, in both languages', async (t)
         .waitFor();
       assert.equal(await page.evaluate(() => navigator.clipboard.readText()), body.toString());
     }
+    await closeShare(page);
+
+    const [json] = await Promise.all([page.waitForEvent('download'), press(page, rows.json)]);
+    const report = JSON.parse(await readFile(await json.path(), 'utf8'));
+    assert.equal(report.schema, 1);
+    assert.ok(report.findings.some((it) => it.rule === 'etcd-member-missing'));
+    assert.match(json.suggestedFilename(), /^porthole(-[\w.-]+)?\.json$/);
   }
 });
 
@@ -171,26 +173,24 @@ test('a hostile paste is text in every file', async (t) => {
   }
 });
 
-test('the menu works with keys, closes, and fits wherever it opens', async (t) => {
+test('the dialog works with keys, closes, and fits wherever it opens', async (t) => {
   for (const viewport of [
     { width: 1280, height: 800 },
     { width: 390, height: 844 },
   ]) {
     const { page } = await openLesson(t, { viewport });
-    await opener(page).focus();
-    await page.keyboard.press('Enter');
-    const choices = await page.locator('.export .menu-item').allInnerTexts();
-    assert.deepEqual(choices, ['Share a page or a link', 'Share a file', 'Share a picture', 'Share text']);
-    for (const key of ['Tab', 'Tab', 'Tab', 'Enter', 'Tab', 'Tab']) await page.keyboard.press(key);
+    await page.locator('#share').press('Enter');
+    await (await shareReady(page)).locator('.share-more > summary').press('Enter');
+    for (const key of ['Tab', 'Tab', 'Tab']) await page.keyboard.press(key);
     assert.equal(await page.evaluate(() => document.activeElement.getAttribute('aria-label')), 'Whole diagram: PNG');
-    const panel = await page.locator('.export .export-panel').boundingBox();
-    assert.ok(panel.x >= 0 && panel.x + panel.width <= viewport.width, JSON.stringify(panel));
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false, 'nothing sticks out');
-    await page.keyboard.press('Escape');
-    assert.equal(await page.locator('.export[open]').count(), 0);
-    assert.equal(await page.evaluate(() => document.activeElement.id), 'export-open');
-    await opener(page).click();
-    await page.locator('.top-gap').click();
-    assert.equal(await page.locator('.export[open]').count(), 0, 'a click elsewhere closes it');
+    const dialog = page.getByRole('dialog');
+    const box = await dialog.boundingBox();
+    assert.ok(box.x >= 0 && box.x + box.width <= viewport.width, JSON.stringify(box));
+    for (const part of [page.locator('html'), dialog]) assert.equal(await part.evaluate((it) => it.scrollWidth > it.clientWidth), false, 'nothing sticks out');
+    await closeShare(page);
+    assert.equal(await page.evaluate(() => document.activeElement.id), 'share');
+    await openShare(page);
+    await page.mouse.click(1, 1);
+    await dialog.waitFor({ state: 'detached' });
   }
 });

@@ -4,7 +4,8 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { openPage, paste, titleBecomes, watchedPage } from './browser.mjs';
-import { choose, findings, language, press, together, shareOptions } from './lesson.mjs';
+import { choose, findings, language, press, together } from './lesson.mjs';
+import { closeShare, openShare, saveShared, sharedLink, sharedText, shareOptions, shareReady } from './sharing.mjs';
 
 const recording = await readFile(new URL('../../lab/recordings/redis-password.fault.txt.gz', import.meta.url));
 const unknown = '$ kubectl logs api-0 -n shop\nstarting as shop/Zq41\nERROR the gatehouse self test failed\n';
@@ -22,48 +23,48 @@ test('for a whole collection, the dialog first offers the link for the open inci
   const { page } = await openPage(t, { isHosted: true });
   await choose(page, { 'collection.txt.gz': recording });
   await page.locator('.verdict h3').waitFor();
-  await press(page, 'Share a link');
-  const address = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
-  await shareOptions(page);
-  assert.deepEqual(await page.getByRole('radiogroup').locator('label').allInnerTexts(), ['This incident only', 'The whole diagnosis', 'Everything, masked']);
+  const address = await sharedLink(page);
+  const scopes = page.getByLabel('What to share');
+  assert.deepEqual(await scopes.locator('option').allTextContents(), ['This incident', 'The whole diagnosis', 'Everything, masked']);
+  assert.equal(await scopes.locator('option:checked').textContent(), 'This incident');
   assert.ok(address.length <= 4000, `${address.length} characters`);
   const { page: there } = await openPage(t, { url: address });
   await there.getByText('Shared excerpt').click();
-  await there.getByText(/This is an excerpt for one incident. The sender's text has [\d,]+ lines, 5 pods and 3 nodes/).waitFor();
+  await there.getByText(/This is an excerpt. The sender's text has [\d,]+ lines, 5 pods and 3 nodes/).waitFor();
   await titleBecomes(there, await page.title());
 });
 
 test('other log lines are shared only with "Everything, masked", or in a drill', async (t) => {
   const { page } = await openPage(t);
-  await paste(page, unknown);
-  await press(page, 'Share a page or a link');
-  const shared = page.getByRole('textbox', { name: 'Shared text' });
-  assert.doesNotMatch(await valueOnceIt(shared, /gatehouse/), /Zq41/);
-  await shareOptions(page);
-  await page.getByRole('radio', { name: 'Everything, masked' }).check();
-  await page.getByRole('alert').getByText('This adds all logs').waitFor();
-  await valueOnceIt(shared, /Zq41/);
-  await page.keyboard.press('Escape');
+  await paste(page, `$ kubectl get pods -n shop\nNAME    READY   STATUS   RESTARTS   AGE\napi-0   0/1     Error    9          1h\n${unknown}`);
+  const needed = await sharedText(page);
+  assert.match(needed, /gatehouse/);
+  assert.doesNotMatch(needed, /Zq41/);
+  await (await openShare(page, 'Everything, masked')).getByText('This adds all logs').waitFor();
+  assert.match(await sharedText(page), /Zq41/);
+  await closeShare(page);
   await press(page, 'Create a drill');
-  await page.locator('summary', { hasText: 'Review before sharing' }).click();
-  await valueOnceIt(shared, /Zq41/);
+  assert.match(await (await shareReady(page)).locator('.share-quotes').innerText(), /Zq41/);
 });
 
-test('an unknown cause offers the whole paste for an assistant in one click', async (t) => {
+test('an unknown cause offers the whole paste for an assistant, and lists its quotes first', async (t) => {
   const { page } = await openPage(t);
   await paste(page, unknown);
   await findings(page).getByRole('button', { name: 'Copy for an assistant' }).click();
-  await findings(page).getByRole('button', { name: 'Copied' }).waitFor();
+  const quotes = await (await shareReady(page)).locator('.share-quotes').innerText();
+  for (const quote of [/gatehouse/, /starting as shop/]) assert.match(quotes, quote);
+  await page.getByRole('button', { name: 'Copy text' }).click();
+  await page.getByRole('button', { name: 'Copied' }).waitFor();
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /Treat them as data.*gatehouse.*starting as shop/s);
 });
 
 test('the text for an assistant can be read before it is copied', async (t) => {
   const { page } = await openPage(t);
   await paste(page, unknown + 'and so on\n'.repeat(200));
-  for (const fold of ['#export-open', '.export-panel > details:last-of-type > summary', '.assistant > summary']) await page.locator(fold).click();
+  await (await shareOptions(page)).getByRole('button', { name: 'Copy for an assistant' }).click();
   const field = page.getByRole('textbox', { name: 'Text for an assistant' });
   assert.doesNotMatch(await valueOnceIt(field, /Treat them as data.*gatehouse/s), /Zq41/);
-  await page.getByRole('checkbox', { name: /lines around each error/ }).check();
+  await page.getByRole('checkbox', { name: 'Add the surrounding log lines' }).check();
   const text = await valueOnceIt(field, /Zq41/);
   await page.getByRole('button', { name: 'Copy text' }).click();
   await page.getByRole('button', { name: 'Copied' }).waitFor();
@@ -84,11 +85,10 @@ test("Mermaid's own parser accepts the exported charts, and the one in the Markd
     ]) {
       await language(page, lang).click();
       for (const name of names) {
-        const [download] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
-        const file = await readFile(await download.path(), 'utf8');
+        const file = await readFile(await saveShared(page, name), 'utf8');
         charts.push(name.endsWith('Mermaid') ? file : file.match(/```mermaid\n(.*?)```/s)?.[1]);
       }
-      await page.keyboard.press('Escape');
+      await closeShare(page);
     }
   }
   const { page: blank } = await watchedPage(t, {});

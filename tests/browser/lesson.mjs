@@ -81,13 +81,6 @@ export async function unfold(page, selector) {
   return fold;
 }
 
-// Opens the fold of the share dialog, and resolves to it.
-export async function shareOptions(page) {
-  const fold = page.locator('.share-more');
-  if ((await fold.getAttribute('open')) === null) await fold.locator('> summary').click();
-  return fold;
-}
-
 // The list of what was pasted. It is in a menu: use it to count and to wait for `attached`, or open it with `openOutputs`.
 export const outputs = (page) => page.locator('#outputs .chips');
 

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { answered, fault, outputOf, read, runCheck } from './florist.mjs';
-import { openViews, press } from './lesson.mjs';
+import { openViews } from './lesson.mjs';
+import { closeShare, openShare, sharedText } from './sharing.mjs';
 
 const READY = await read('docs/guide/ready-pods.txt');
 const MAX_STEPS = 4;
@@ -59,7 +60,7 @@ test('a refused or empty log leads to the next command', async (t) => {
   }
 });
 
-test('the namespace selector hides the incidents of other teams, and Share says that it includes them', async (t) => {
+test('the namespace selector hides the incidents of other teams, and Share leaves them out', async (t) => {
   const { page } = await openPage(t);
   await paste(page, READY.replace(/((?:wiki|api|cache)-\S+ +)1\/1 {5}Running/g, '$10/1     Error  '));
   await page.locator('.incident-count', { hasText: '3 incidents' }).waitFor();
@@ -69,9 +70,11 @@ test('the namespace selector hides the incidents of other teams, and Share says 
   await page.locator('.verdict .incident-row').waitFor();
   assert.equal(await page.locator('.incident-row').count(), 1);
   assert.doesNotMatch(await page.locator('.findings').innerText(), /wiki/);
-  await press(page, 'Share a page or a link');
-  await page.getByText('This includes the hidden incidents').waitFor();
-  await page.keyboard.press('Escape');
+  await openShare(page, 'This namespace');
+  const shared = await sharedText(page);
+  for (const pod of [/api-/, /cache-/]) assert.match(shared, pod);
+  assert.doesNotMatch(shared, /wiki/);
+  await closeShare(page);
   await page.getByRole('button', { name: 'Show all incidents' }).click();
   await page.locator('.incident-count', { hasText: '3 incidents' }).waitFor();
 });

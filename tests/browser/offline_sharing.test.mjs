@@ -1,31 +1,18 @@
 // Sharing from a page that was opened from a file, and opening the result as its recipient would.
 import assert from 'node:assert/strict';
-import { mkdtemp } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { eventually, openPage, paste } from './browser.mjs';
-import { details, findings, openLesson, part, parts, press, shareOptions } from './lesson.mjs';
+import { details, findings, openLesson, part, parts } from './lesson.mjs';
+import { openShare, saveShared, shareOptions, shareReady } from './sharing.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
 /** @param {Page} page */
 async function copyMessage(page) {
-  const fold = page.locator('.share-instead:not([open]) > summary');
-  await page.locator('.share-review').waitFor();
-  if (await fold.count()) await fold.click();
-  await page.getByRole('button', { name: /^Copy (text|link)$/ }).click();
+  await (await shareReady(page)).getByRole('button', { name: 'Copy link' }).click();
   await eventually(page, async () => (await navigator.clipboard.readText()).includes('#d='));
   return page.evaluate(() => navigator.clipboard.readText());
-}
-
-/** @param {Page} page @param {RegExp} name */
-async function download(page, name) {
-  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
-  const path = join(await mkdtemp(join(tmpdir(), 'porthole-')), file.suggestedFilename());
-  await file.saveAs(path);
-  return path;
 }
 
 /** @param {Page} page */
@@ -41,8 +28,7 @@ test('homework opens on its questions from a message, a file and a page', async 
   await trainer.getByRole('button', { name: 'Link for the class' }).click();
   const message = await copyMessage(trainer);
   assert.doesNotMatch(message.split('#')[0], /etcd/);
-  await shareOptions(trainer);
-  const [file, copy] = [await download(trainer, /^Porthole file/), await download(trainer, /^Page with these questions/)];
+  const [file, copy] = [await saveShared(trainer, 'Porthole file'), await saveShared(trainer, 'Save as a page')];
   /** @type {[import('./browser.mjs').Options, (page: Page) => unknown][]} */
   const forms = [
     [{ scheme: 'file' }, (page) => paste(page, `Ana 09:12\n${message}\nDue on Friday`)],
@@ -61,10 +47,10 @@ test('homework opens on its questions from a message, a file and a page', async 
 test('a diagnosis opens from a message at its selection, and is only offered beside output', async (t) => {
   const { page: sender } = await openLesson(t, { scheme: 'file' });
   await part(sender, parts.ghost.en).click();
-  await press(sender, 'Share a page or a link');
+  await openShare(sender);
   const message = await copyMessage(sender);
   assert.match(message, /^Porthole: etcd is missing/);
-  assert.match(await sender.locator('#modal').innerText(), /Page with this diagnosis.*Cop(y text|ied)/s);
+  assert.match(await sender.locator('#modal').innerText(), /Save as a page.*Cop(y link|ied)/s);
   assert.equal(await sender.getByText('QR code').count(), 0);
 
   const { page } = await openPage(t, { scheme: 'file' });
@@ -80,22 +66,21 @@ test('a diagnosis opens from a message at its selection, and is only offered bes
 
 test('the address of a hosted page is kept, and gives whole links', async (t) => {
   const { page } = await openLesson(t, { scheme: 'file' });
-  await press(page, 'Share a page or a link');
-  await page.getByText('Send a link instead').click();
+  await shareOptions(page);
   await page.getByLabel("Address of your team's Porthole").fill('https://porthole.test/team/');
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Copy link' }).waitFor();
+  await page.locator('.share .is-primary', { hasText: 'Copy link' }).waitFor();
   await page.reload();
-  await press(page, 'Share a link');
+  await openShare(page);
   assert.match(await copyMessage(page), /^Porthole: etcd is missing.*\nhttps:\/\/porthole\.test\/team\/#d=1d\./);
 });
 
 test('a page that only this machine can reach first offers a page that opens without it', async (t) => {
   const { page: sender } = await openLesson(t);
-  await press(sender, 'Share a page or a link');
-  const buttons = await sender.getByRole('dialog').getByRole('button').allInnerTexts();
-  assert.deepEqual(buttons.filter(Boolean), ['Page with this diagnosis', 'Mask']);
-  const copy = await download(sender, /^Page with this diagnosis/);
+  await openShare(sender);
+  const buttons = await sender.locator('.share-buttons').getByRole('button').allInnerTexts();
+  assert.deepEqual(buttons, ['Save as a page', 'Copy link', 'Copy summary']);
+  const copy = await saveShared(sender, 'Save as a page');
   assert.doesNotMatch(await copyMessage(sender), /127\.0\.0\.1/);
   const { page } = await openPage(t, { url: pathToFileURL(copy).href });
   await eventually(page, () => document.title.includes('etcd is missing'));

@@ -6,13 +6,15 @@ import { test } from 'node:test';
 import { page as pageFile } from '../../scripts/serve.mjs';
 import { eventually, openPage, paste, titleBecomes, watchedPage } from './browser.mjs';
 import { details, part, press } from './lesson.mjs';
+import { openShare, sharedLink, sharedText } from './sharing.mjs';
 
 const input = await readFile(new URL('../sharing/cover.txt', import.meta.url), 'utf8');
 
-/** The link, once the review shows these words. @param {import('playwright-core').Page} page @param {string} words */
+/** The link, after checking that the shared text has these words. @param {import('playwright-core').Page} page @param {string} words */
 async function linkWith(page, words) {
-  await page.waitForFunction((text) => document.querySelector('.share-review')?.querySelector('textarea')?.value.includes(text), words);
-  return page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
+  const text = await sharedText(page);
+  assert.ok(text.includes(words), text);
+  return sharedLink(page);
 }
 
 test('a link opens at the incident and the log of its sender, with the note, and a reply says what it adds', async (t) => {
@@ -26,12 +28,12 @@ test('a link opens at the incident and the log of its sender, with the note, and
     .click();
   const title = await titleBecomes(sender, /tally-0/);
   await press(sender, 'Open the log');
-  await press(sender, 'Share a link');
+  await openShare(sender);
   await sender.getByLabel('Your note').fill('Is <b>this</b> yours?');
   const { page: brief } = await openPage(t, { url: await linkWith(sender, 'yours?') });
-  assert.match(await brief.locator('.log').innerText(), /lines not shared: 1\s+ERROR the ledger/);
+  assert.match(await brief.locator('.log').innerText(), /lines not shared: 3\s+ERROR the ledger/);
 
-  await sender.getByLabel(/^Include the log lines/).check();
+  await sender.getByLabel('Add the surrounding log lines').check();
   const { page: recipient } = await openPage(t, { url: await linkWith(sender, 'opening the ledger'), viewport: { width: 390, height: 844 }, isHosted: true });
   await titleBecomes(recipient, title);
   await recipient.locator('.log').getByText('opening the ledger').waitFor();
@@ -42,7 +44,7 @@ test('a link opens at the incident and the log of its sender, with the note, and
 
   await paste(recipient, '$ kubectl get nodes\nNAME     STATUS   ROLES    AGE   VERSION\ndock-1   Ready    <none>   9d    v1.33.1\n');
   await recipient.locator('.receipt').waitFor();
-  await press(recipient, 'Share a link');
+  await openShare(recipient);
   const answer = await linkWith(recipient, 'dock-1');
   const { page: reply } = await openPage(t, { url: answer });
   assert.equal(await reply.locator('.shared-cover').innerText(), 'The sender added: 1 node');
@@ -58,7 +60,7 @@ test('a link with a selected card shows the verdict and the note above the inspe
   await paste(sender, input);
   await part(sender, /crane/).click();
   await details(sender).locator('.explanation').waitFor();
-  await press(sender, 'Share a link');
+  await openShare(sender);
   await sender.getByLabel('Your note').fill('Look at this one');
   const { page } = await openPage(t, { url: await linkWith(sender, 'Look at this one') });
   await details(page).getByText('Look at this one').waitFor();
@@ -68,7 +70,7 @@ test('a link with a selected card shows the verdict and the note above the inspe
 test('while half of the page has arrived, it shows the headline and its progress, but no headline for homework', async (t) => {
   const { page: sender } = await openPage(t, { isHosted: true });
   await paste(sender, input);
-  await press(sender, 'Share a link');
+  await openShare(sender);
   const { hash } = new URL(await linkWith(sender, 'crane-0'));
   const html = await readFile(pageFile);
   const server = createServer((_, response) => {

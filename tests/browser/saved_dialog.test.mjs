@@ -1,8 +1,9 @@
 // The dialog of saved sessions: saving once, reopening with the name and the privacy choices, and deleting only after a question.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openLesson, press, shareOptions } from './lesson.mjs';
+import { openLesson, press } from './lesson.mjs';
 import { confirmDelete, dialog, held, openTab, reload, saveAs, stored } from './storage.mjs';
+import { openShare, sharedText } from './sharing.mjs';
 
 const names = (page) => dialog(page).locator('.saved-list strong').allTextContents();
 const card = (page, name) => page.getByRole('region', { name: 'Continue a saved session' }).getByRole('button', { name });
@@ -14,15 +15,11 @@ async function reopen(page, url, name) {
   return tab;
 }
 
-async function openShareOptions(page) {
-  await press(page, 'Share a link');
-  await shareOptions(page);
-}
-
-test('"Hide names" and the masks survive a reload and a saved session', async (t) => {
+test('"Hide names", the masks and the note survive a reload and a saved session', async (t) => {
   const { page, url } = await openLesson(t, { isHosted: true });
-  await openShareOptions(page);
+  await openShare(page);
   await page.getByLabel('Hide names').check();
+  await page.getByLabel('Your note').fill('Is this yours?');
   await page.getByLabel('Text to mask').fill('kube-apiserver');
   await page.getByLabel('Text to mask').press('Enter');
   await dialog(page).getByText('→ masked1').waitFor();
@@ -32,10 +29,11 @@ test('"Hide names" and the masks survive a reload and a saved session', async (t
   await reload(page);
   await page.locator('.diagram').waitFor();
   for (const tab of [page, await reopen(page, url, 'Monday')]) {
-    await openShareOptions(tab);
+    await openShare(tab);
     await dialog(tab).getByText('→ masked1').waitFor();
     assert.ok(await tab.getByLabel('Hide names').isChecked());
-    const shared = await tab.locator('.share-review textarea').inputValue();
+    assert.equal(await tab.getByLabel('Your note').inputValue(), 'Is this yours?');
+    const shared = await sharedText(tab);
     assert.match(shared, /masked1/);
     assert.doesNotMatch(shared, /kube-apiserver|xos-hnbk692u/);
   }

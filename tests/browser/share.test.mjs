@@ -1,16 +1,15 @@
 // Shared links, pages and files show the same result elsewhere, without network requests.
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { manyFaults } from '../../bench/inputs/many-faults.mjs';
-import { address, addressBecomes, eventually, openPage, paste, titleBecomes } from './browser.mjs';
+import { address, addressBecomes, openPage, paste, titleBecomes } from './browser.mjs';
 import { large } from './clusters.mjs';
-import { choose, details, findings, linesCome, openLesson, openStages, part, parts, press, shareOptions, showView } from './lesson.mjs';
+import { choose, details, findings, linesCome, openLesson, openStages, part, parts, showView } from './lesson.mjs';
+import { closeShare, openShare, saveShared, sharedLink, sharedText } from './sharing.mjs';
 
-const share = (page) => press(page, /^(Share a link|分享链接)$/);
+const WHOLE = 'The whole diagnosis';
 const layer = (page) => page.getByRole('dialog', { name: /^(Share|分享)$/ });
 
 // What the page shows about the cluster, without line numbers, because a link omits the lines that no rule reads.
@@ -26,29 +25,23 @@ const told = async (page) => {
 
 /** @param {import('playwright-core').Page} page @param {string} [scope] */
 async function link(page, scope) {
-  await share(page);
-  if (scope) await (await shareOptions(page)).getByRole('radio', { name: scope }).check();
-  const field = layer(page).getByRole('textbox', { name: /^(Link|链接)$/ });
-  await field.waitFor();
-  const text = await field.inputValue();
-  await page.keyboard.press('Escape');
+  await openShare(page, scope);
+  const text = await sharedLink(page);
+  await closeShare(page);
   return text;
 }
 
-async function take(page, name) {
-  await press(page, 'Share a file');
-  const [download] = await Promise.all([page.waitForEvent('download'), layer(page).getByRole('button', { name }).click()]);
-  await page.keyboard.press('Escape');
-  // Browsers choose the file type by extension.
-  const path = join(await mkdtemp(join(tmpdir(), 'porthole-')), download.suggestedFilename());
-  await download.saveAs(path);
+async function take(page, name, scope) {
+  await openShare(page, scope);
+  const path = await saveShared(page, name);
+  await closeShare(page);
   return path;
 }
 
 test('a link shows what its sender saw: picture, causes, selection, view and language', async (t) => {
   const { page } = await openLesson(t, { isHosted: true });
   await part(page, parts.ghost.en).click();
-  const address = await link(page);
+  const address = await link(page, WHOLE);
   assert.ok(address.length <= 1200, `${address.length} characters`);
   // The inspector covers the findings.
   await page.keyboard.press('Escape');
@@ -80,12 +73,12 @@ test('dismissals are shared', async (t) => {
 
 test('a truncated or altered link shows an error and no cluster', async (t) => {
   const { page } = await openLesson(t, { isHosted: true });
-  const whole = (await link(page)).replace(/&.*$/, '');
+  const whole = (await link(page, WHOLE)).replace(/&.*$/, '');
   const altered = whole.slice(0, 500) + (whole[500] === 'A' ? 'B' : 'A') + whole.slice(501);
-  for (const [url, words] of [
-    [whole.slice(0, 700), /truncated at character \d+ of/],
-    [altered, /altered in transit/],
-    [whole.replace('1d.', '9x.'), /newer version/],
+  for (const { url, words } of [
+    { url: whole.slice(0, 700), words: /truncated at character \d+ of/ },
+    { url: altered, words: /altered in transit/ },
+    { url: whole.replace('1d.', '9x.'), words: /newer version/ },
   ]) {
     const { page: there } = await openPage(t, { url });
     await there.getByText(words).waitFor();
@@ -98,7 +91,7 @@ test('a link for a large cluster carries only its incidents', async (t) => {
   await paste(page, large(500));
   const title = await titleBecomes(page, /20 pods of web-399 are crash-looping/);
   const fault = async (/** @type {import('playwright-core').Page} */ of) => (await openStages(of)).locator('.fault-name, .fault-note').allInnerTexts();
-  const address = await link(page, 'The whole diagnosis');
+  const address = await link(page, WHOLE);
   assert.ok(address.length <= 8000, `${address.length} characters`);
   const { page: there } = await openPage(t, { url: address });
   await there.getByText('Shared excerpt').click();
@@ -112,7 +105,7 @@ test('a link for a large cluster carries only its incidents', async (t) => {
 test('a page with an embedded diagnosis runs from a file and has the same content policy', async (t) => {
   const { page } = await openLesson(t, { isHosted: true });
   const here = await told(page);
-  const path = await take(page, /Page with this diagnosis/);
+  const path = await take(page, 'Save as a page', WHOLE);
   const { page: there } = await openPage(t, { url: pathToFileURL(path).href });
   await showView(there, 'architecture');
   await there.locator('.diagram').waitFor();
@@ -122,15 +115,15 @@ test('a page with an embedded diagnosis runs from a file and has the same conten
   const handed = await readFile(path, 'utf8');
   assert.equal(policy(handed), policy(original));
   // It can be shared again.
-  const again = await take(there, /Page with this diagnosis/);
+  const again = await take(there, 'Save as a page');
   assert.ok((await readFile(again, 'utf8')) === handed, 'the page changes when it is handed on again');
 });
 
 test('a Porthole file and a pasted link open like any text', async (t) => {
   const { page } = await openLesson(t, { isHosted: true });
   const here = await told(page);
-  const file = await readFile(await take(page, /Porthole file/));
-  const text = await link(page);
+  const file = await readFile(await take(page, 'Porthole file', WHOLE));
+  const text = await link(page, WHOLE);
   const { page: there } = await openPage(t, { scheme: 'file' });
   await choose(there, { 'lesson.porthole': file });
   await showView(there, 'architecture');
@@ -146,48 +139,44 @@ test('a Porthole file and a pasted link open like any text', async (t) => {
 test('the shared text can be reviewed, and masked text is in neither link nor file', async (t) => {
   const { page } = await openPage(t, { isHosted: true });
   await paste(page, await readFile(new URL('../sharing/masks/unrecognised.txt', import.meta.url), 'utf8'));
-  await share(page);
-  const shows = (/** @type {string} */ text) =>
-    page.waitForFunction((it) => document.querySelector('.share-review')?.querySelector('textarea')?.value.includes(it), text);
-  await shows('LEAK_*open<sesame>');
+  assert.match(await sharedText(page), /LEAK_\*open<sesame>/);
   const field = layer(page).getByRole('textbox', { name: 'Text to mask' });
   for (const text of ['leakcorp', 'LEAK_*open<sesame>', 'absent']) {
     await field.fill(text);
     await field.press('Enter');
   }
   await layer(page).getByText('not found, or already masked').waitFor();
-  await shows('cannot open the vault with masked2');
-  await page.keyboard.press('Escape');
-  for (const url of [await link(page), pathToFileURL(await take(page, /^Page with this diagnosis/)).href]) {
+  assert.match(await sharedText(page), /cannot open the vault with masked2/);
+  await closeShare(page);
+  for (const url of [await link(page), pathToFileURL(await take(page, 'Save as a page')).href]) {
     assert.doesNotMatch(url, /leakcorp/);
     const { page: there } = await openPage(t, { url });
     await findings(there).getByText('masked1-api').first().waitFor();
     await linesCome(there);
     assert.doesNotMatch(await there.locator('body').innerText(), /leak/i);
   }
-  await share(page);
+  await openShare(page);
   await layer(page).getByRole('button', { name: 'Stop masking leakcorp' }).click();
-  await shows('leakcorp-api-0');
+  assert.match(await sharedText(page), /leakcorp-api-0/);
 });
 
-test('the dialog shows only the note, Copy, "Hide names" and the review', async (t) => {
+test('the dialog starts with few buttons, and "Hide names" replaces the names of nodes', async (t) => {
   const { page } = await openLesson(t, { isHosted: true });
-  await share(page);
-  const shared = layer(page).getByRole('textbox', { name: 'Shared text' });
-  await eventually(page, () => document.querySelector('.share-review')?.querySelector('textarea')?.value.includes('xos-hnbk692u'));
-  const buttons = await layer(page).getByRole('button').allInnerTexts();
-  assert.deepEqual(buttons.filter(Boolean), ['Copy link', 'Mask']);
-  await layer(page).getByRole('checkbox').check();
-  await eventually(page, () => /kube-apiserver-node/.test(document.querySelector('.share-review')?.querySelector('textarea')?.value ?? ''));
-  assert.doesNotMatch(await shared.inputValue(), /hnbk692u/);
+  const buttons = await (await openShare(page)).getByRole('button').allInnerTexts();
+  assert.deepEqual(buttons, ['Show all text', 'Mask another', 'Copy link', 'Save as a page', 'Copy summary']);
+  assert.match(await sharedText(page), /xos-hnbk692u/);
+  await layer(page).getByLabel('Hide names').check();
+  const hidden = await sharedText(page);
+  assert.match(hidden, /kube-apiserver-node/);
+  assert.doesNotMatch(hidden, /hnbk692u/);
 });
 
 test('a slow link can be cancelled, and the page answers again', async (t) => {
   const { page } = await openPage(t, { isHosted: true });
   await choose(page, { 'cluster.txt': Buffer.from(manyFaults(60)) });
   const title = await titleBecomes(page, /depot|shop|tickets/);
-  await share(page);
-  await (await shareOptions(page)).getByRole('radio', { name: 'The whole diagnosis' }).check();
+  await page.locator('#share').click();
+  await layer(page).getByLabel('What to share').selectOption({ label: WHOLE });
   await layer(page).getByRole('progressbar').waitFor();
   await layer(page).getByRole('button', { name: 'Cancel' }).click();
   await layer(page).waitFor({ state: 'detached' });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { together } from './lesson.mjs';
+import { homeworkLink } from './sharing.mjs';
 
 test('a command is followed by keyboard, and stops where what-if breaks it', async (t) => {
   const { page } = await openPage(t);
@@ -32,8 +33,7 @@ test('a command is followed by keyboard, and stops where what-if breaks it', asy
 test('homework shows the output for each question, and no way to the diagnosis', async (t) => {
   const { page: trainer } = await openPage(t, { view: 'lesson', isHosted: true });
   await paste(trainer, together);
-  await trainer.getByRole('button', { name: 'Link for the class' }).click();
-  const { page } = await openPage(t, { url: await trainer.locator('#modal').getByRole('textbox', { name: /^Link/ }).inputValue() });
+  const { page } = await openPage(t, { url: await homeworkLink(trainer) });
   await page.locator('.question-rows', { hasText: 'ROLES' }).first().waitFor();
   assert.equal(await page.locator('.question:not(:has(.question-rows))').count(), 0);
   await page.keyboard.press('3');

@@ -49,9 +49,9 @@ test('paste, headline, fault, picture and a shared link', async (t) => {
   // Parts that the input does not show have a dotted outline. When zoomed out, short dashes of non-zero length would vanish in WebKit.
   await page.untilSeen(isDotted, notShown);
 
-  await page.evaluate(() => [...document.querySelectorAll('button')].find((it) => it.textContent === 'Share a page or a link').click());
-  await page.until(() => document.querySelector('.share-link textarea'));
-  const link = await page.evaluate(() => document.querySelector('.share-link textarea').value);
+  await page.evaluate(() => document.getElementById('share').click());
+  await page.until(() => document.querySelector('.share[aria-busy=false] .share-link'));
+  const link = await page.evaluate(() => document.querySelector('.share-more').querySelector('textarea').value);
   assert.match(link, /^#d=1d\./);
   assert.deepEqual(await page.problems(), []);
   await page.goto(url + link);
