@@ -18,6 +18,7 @@ pub use crate::export::json::handbook::{explanation_json, rules_json};
 pub use crate::export::json_text::json_text;
 pub use crate::export::short_comparison::short_comparison;
 pub use crate::ingest::link_format::saved_page::PAGE_SLOT;
+pub use crate::ingest::link_format::saved_page::is_page;
 pub use crate::layout::diagram::connections::draw as draw_connections;
 pub use crate::layout::scene::face::{Face, Format, Head, Symbol};
 pub use crate::link::cover::{Cover, CoverDraft, MAX_NOTE_CHARS};

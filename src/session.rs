@@ -211,11 +211,12 @@ impl Session {
             clusters.retain(|cluster| !cluster.provenance.origins.is_empty());
         }
         let is_single = clusters.len() == 1;
-        let pods_of_sender = Totals::carried_by(&sources).filter(|_| is_single).and_then(|totals| usize::try_from(totals.pods).ok());
+        let of_sender = Totals::carried_by(&sources).filter(|_| is_single);
         let mut judged = Vec::new();
         for mut cluster in clusters {
             cluster.provenance.unread_lines = unread_lines;
-            cluster.provenance.pods_of_sender = pods_of_sender;
+            cluster.provenance.pods_of_sender = of_sender.and_then(|totals| usize::try_from(totals.pods).ok());
+            cluster.provenance.namespaces_of_sender = of_sender.map_or(0, |totals| totals.namespaces);
             if !cluster.provenance.is_kustomization {
                 cluster.provenance.unrendered.clone_from(&unrendered);
             }

@@ -39,6 +39,10 @@ impl Draft {
         }
         let mut report = session.analyze();
         report.select_cluster(notes.cluster);
+        // What is written from this report has the sender's names for the files.
+        for source in &mut report.sources {
+            source.name = source.name.strip_prefix(PREFIX).unwrap_or(&source.name).to_owned();
+        }
         Self { payload, origins, session, report }
     }
 

@@ -10,7 +10,7 @@ use crate::link::redacted::commands::hosts_in;
 use crate::model::application::is_system_namespace;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Address;
-use crate::model::identity::is_same_host;
+use crate::model::identity::{WorkloadId, is_same_host};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::products;
@@ -38,14 +38,35 @@ const PUBLIC: [&str; 14] = [
 ];
 
 /// The fields whose values are hosts.
-const HOST_FIELDS: [&str; 8] = ["host", "hosts", "hostname", "hostnames", "dnsNames", "externalName", "commonName", "ingress"];
+const HOST_FIELDS: [&str; 11] = [
+    "EXTERNAL-IP",
+    "LoadBalancer Ingress",
+    "address",
+    "host",
+    "hosts",
+    "hostname",
+    "hostnames",
+    "dnsNames",
+    "externalName",
+    "commonName",
+    "ingress",
+];
 
 /// Deterministic pseudonyms for the names in some reports, and for the hosts in the quotes that are shared of them.
 pub fn aliases(reports: &[&Report], quotes: &[Quote], hide: HideOptions) -> Aliases {
+    aliases_of(Names::default(), reports, quotes, hide)
+}
+
+/// The same for homework, whose questions depend on the order of the namespaces.
+pub fn aliases_in_order(report: &Report, quotes: &[Quote], hide: HideOptions) -> Aliases {
+    let namespace_order = report.cluster.namespaces().into_iter().map(str::to_owned).collect();
+    aliases_of(Names { namespace_order, ..Names::default() }, &[report], quotes, hide)
+}
+
+fn aliases_of(mut names: Names, reports: &[&Report], quotes: &[Quote], hide: HideOptions) -> Aliases {
     if hide == HideOptions::default() {
         return Aliases::default();
     }
-    let mut names = Names::default();
     for report in reports {
         add_report(&mut names, report, quotes);
     }
@@ -78,6 +99,9 @@ fn add_report(names: &mut Names, report: &Report, quotes: &[Quote]) {
 impl Names {
     fn add_cluster(&mut self, cluster: &Cluster) {
         self.nodes.extend(node_names(cluster));
+        let workloads: BTreeSet<&str> = cluster.pods.values().map(|pod| WorkloadId::around(pod).name()).collect();
+        let services = cluster.others_of(&Kind::Service).map(|service| service.id.name.as_str());
+        self.kept.extend(workloads.into_iter().chain(services).map(str::to_owned));
         self.contexts
             .extend(cluster.access.iter().filter(|(flag, _)| flag != "--kubeconfig").map(|(_, name)| name).chain(&cluster.name).cloned());
         let ids = cluster.pods.keys().chain(cluster.others.keys()).chain(cluster.events.iter().flat_map(|event| &event.object));
@@ -108,7 +132,8 @@ impl Names {
         for spec in cluster.graph.specs() {
             self.add_fields(cluster, &spec.root, "");
         }
-        for message in cluster.events.iter().map(|event| event.message.as_str()).collect::<BTreeSet<_>>() {
+        let logged = cluster.logs.iter().map(|fact| fact.message.as_str());
+        for message in cluster.events.iter().map(|event| event.message.as_str()).chain(logged).collect::<BTreeSet<_>>() {
             self.add_text(cluster, message);
         }
     }

@@ -8,6 +8,7 @@ use crate::diagnose::moments;
 use crate::diagnose::verdict::Verdict;
 use crate::model::cluster::Cluster;
 use crate::model::graph::State;
+use crate::model::spec::Node;
 use crate::report::Report;
 use crate::report::outputs::Outputs;
 
@@ -67,7 +68,8 @@ pub(super) fn whole(report: &Report) -> Vec<String> {
         }
         all.extend(diagnosis.unexplained.iter().map(|error| format!("{} {}", error.count, error.message)));
         for link in cluster.graph.links() {
-            all.push(format!("{} {} {} {}", link.from.name, link.wanted.name, link.targets.len(), link.state == State::Resolved));
+            let (port, is_resolved) = (link.port.as_ref().and_then(Node::text).unwrap_or_default(), link.state == State::Resolved);
+            all.push(format!("{} {} {port} {} {is_resolved}", link.from.name, link.wanted.name, link.targets.len()));
         }
     }
     all

@@ -64,6 +64,8 @@ pub struct Provenance {
     pub(crate) unread_lines: usize,
     /// For the link of one incident, the number of pods in the sender's text.
     pub(crate) pods_of_sender: Option<usize>,
+    /// The same for namespaces, which titles name if there are several. 0 if it is not known.
+    pub(crate) namespaces_of_sender: u64,
     pub(crate) remarks: Remarks,
     /// The messages that only the second pass over a small paste has found.
     pub(crate) recovered: Vec<Seen<String>>,

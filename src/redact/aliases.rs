@@ -33,12 +33,16 @@ pub struct Names {
     pub hosts: Vec<String>,
     /// Namespaces.
     pub namespaces: Vec<String>,
+    /// All namespaces, if the pseudonyms must sort among those that stay as the names do.
+    pub namespace_order: Vec<String>,
     /// Image registries, without port.
     pub registries: Vec<String>,
     /// IP addresses. The aliases of those listed here keep their order.
     pub addresses: Vec<String>,
     /// The contexts and clusters of a kubeconfig.
     pub contexts: Vec<String>,
+    /// Workloads and Services. They keep their names, even if a host begins with one.
+    pub kept: Vec<String>,
 }
 
 /// What was replaced.
@@ -90,6 +94,8 @@ pub struct Aliases {
     names: BTreeMap<String, usize>,
     /// The names that are also those of fields. As a key, they stay.
     keys: Vec<String>,
+    /// See [`Names::kept`].
+    kept: Vec<String>,
     addresses: Addresses,
     all: Vec<Replacement>,
 }
@@ -97,7 +103,7 @@ pub struct Aliases {
 impl Aliases {
     /// Gives every name its pseudonym.
     pub fn new(hide: HideOptions, names: Names) -> Self {
-        let mut it = Self { hide, ..Self::default() };
+        let mut it = Self { hide, kept: names.kept, ..Self::default() };
         if hide.registries {
             it.assign(names.registries, AliasKind::Registry, "registry-", ".example");
         }
@@ -109,6 +115,7 @@ impl Aliases {
         }
         if hide.namespaces {
             it.assign(names.namespaces, AliasKind::Namespace, "ns-", "");
+            it.keep_namespace_order(&names.namespace_order);
         }
         if hide.addresses {
             let mut known: Vec<_> = names.addresses.iter().filter_map(|it| it.parse::<core::net::Ipv4Addr>().ok()).collect();
@@ -135,15 +142,27 @@ impl Aliases {
             let is = format!("{before}{:0width$}{after}", at + 1);
             // `cp-1.example.com` is `cp-1` in a prompt, but `redis` alone is not `redis.example.com`.
             if let Some((short, _)) = name.split_once('.')
-                && kind == AliasKind::Host
+                && kind != AliasKind::Namespace
                 && short.len() > 3
-                && (before == "node-" || !short.bytes().all(|it| it.is_ascii_alphabetic()))
+                && (before == "node-" || !short.bytes().all(|it| it.is_ascii_alphabetic()) && !self.kept.iter().any(|kept| kept == short))
                 && !COMMON.contains(&format!(" {short} "))
             {
                 self.names.entry(short.to_owned()).or_insert(self.all.len());
             }
             self.names.entry(name.clone()).or_insert(self.all.len());
             self.all.push(Replacement { kind, was: name, is, count: 0 });
+        }
+    }
+
+    /// Gives `archive` a pseudonym that still sorts before `kube-system`.
+    fn keep_namespace_order(&mut self, namespaces: &[String]) {
+        let kept: Vec<&str> = namespaces.iter().map(String::as_str).filter(|name| !self.names.contains_key(*name)).collect();
+        let place = |name: &str| kept.iter().filter(|other| **other < name).count();
+        for it in self.all.iter_mut().filter(|it| it.kind == AliasKind::Namespace && place(&it.is) != place(&it.was)) {
+            let mut candidates = ('a'..='z').map(|letter| it.is.replacen('n', &letter.to_string(), 1));
+            if let Some(pseudonym) = candidates.find(|candidate| place(candidate) == place(&it.was)) {
+                it.is = pseudonym;
+            }
         }
     }
 

@@ -18,6 +18,8 @@ pub(crate) struct Totals {
     pub nodes: u64,
     /// 0 if the excerpt does not say.
     pub incidents: u64,
+    /// 0 if the excerpt does not say.
+    pub namespaces: u64,
 }
 
 impl Totals {
@@ -28,6 +30,7 @@ impl Totals {
             pods: report.cluster.pods.len() as u64,
             nodes: report.cluster.nodes.len() as u64,
             incidents: report.diagnosis.incidents.len() as u64,
+            namespaces: report.cluster.namespaces().len() as u64,
         })
     }
 
@@ -39,15 +42,21 @@ impl Totals {
         let number = |words: Option<&str>, unit: &str| words?.strip_suffix(unit)?.parse().ok();
         let mut parts = remark(block)?.strip_prefix("of ")?.split(", ");
         let (lines, pods, nodes) = (number(parts.next(), " lines")?, number(parts.next(), " pods")?, number(parts.next(), " nodes")?);
-        Some(Self { lines, pods, nodes, incidents: number(parts.next(), " incidents").unwrap_or_default() })
+        let optional = |unit| parts.clone().find_map(|part| number(Some(part), unit)).unwrap_or_default();
+        Some(Self { lines, pods, nodes, incidents: optional(" incidents"), namespaces: optional(" namespaces") })
     }
 
     /// A command with an empty output that carries the totals. It has the context of the other commands, so that it is of their cluster.
     pub(crate) fn to_text(self, cluster: &Cluster) -> String {
         let flags = cluster.access.iter().filter(|(flag, _)| flag != "--kubeconfig");
         let context: String = flags.flat_map(|(flag, name)| [" ", flag, " ", name]).collect();
-        let Self { lines, pods, nodes, incidents } = self;
-        let several = if incidents > 1 { format!(", {incidents} incidents") } else { String::new() };
+        let Self { lines, pods, nodes, incidents, namespaces } = self;
+        let mut several = String::new();
+        for (count, unit) in [(incidents, "incidents"), (namespaces, "namespaces")] {
+            if count > 1 {
+                several += &format!(", {count} {unit}");
+            }
+        }
         format!("$ kubectl get events{context}{FILTER}of {lines} lines, {pods} pods, {nodes} nodes{several}\nNo resources found\n")
     }
 

@@ -40,7 +40,7 @@ fn counts(report: &Report) -> Vec<String> {
         .parts
         .iter()
         .flat_map(|part| part.captions.iter().map(move |it| format!("{:?} {}", part.captions[0], caption_text(it, Lang::En))));
-    texts.filter(|it| it.contains(" ready") || it.contains('×')).collect()
+    texts.filter(|it| (it.contains(" ready") && !it.ends_with("Not ready")) || it.contains('×')).collect()
 }
 
 #[test]

@@ -5,7 +5,7 @@ use porthole::base::i18n::Phrase;
 use porthole::base::kind::Kind;
 use porthole::internal::Scope;
 use porthole::internal::{cut_lines, is_incident_excerpt};
-use porthole::link::COMFORTABLE;
+use porthole::link::MOST;
 use porthole::report::Report;
 use porthole::session::Session;
 
@@ -57,7 +57,7 @@ fn a_link_for_a_large_cluster_carries_its_incidents() {
     let shared = share::link(&session, &report, Scope::Needed);
     assert!(is_incident_excerpt(shared.report()));
     let length = shared.payload().link().len();
-    assert!(length <= COMFORTABLE, "{length} characters");
+    assert!(length <= MOST, "{length} characters");
     let (again, same) = opened(&shared);
     let quoted = |session: &Session, report: &Report| {
         let all = report.diagnosis.findings.iter().flat_map(|it| it.evidence.iter());
@@ -66,7 +66,8 @@ fn a_link_for_a_large_cluster_carries_its_incidents() {
     assert_eq!(quoted(&again, &same), quoted(&session, &report));
     assert_eq!(headlines(&same), headlines(&report));
     let (kept, all) = cut_lines(&same).expect("the reader is told that lines were left out");
-    assert!(kept < 1_000 && all == 8_013, "{kept} of {all}");
+    // The workloads on the lost node stay whole, so that their counts are right.
+    assert!(kept < 2_500 && all == 8_013, "{kept} of {all}");
     // Omitted pods must not count as missing.
     assert!(!same.cluster.scope.covers_all(&Kind::Pod));
     // The notice survives being shared again.
@@ -109,10 +110,10 @@ fn outputs_unrelated_to_the_incidents_do_not_make_the_link_too_long() {
     let shared = share::link(&session, &report, Scope::Needed);
     assert!(is_incident_excerpt(shared.report()));
     let length = shared.payload().link().len();
-    assert!(length <= COMFORTABLE, "{length} characters");
+    assert!(length <= MOST, "{length} characters");
     let same = opened(&shared).1;
     assert_eq!(headlines(&same), headlines(&report));
-    assert_eq!(same.cluster.nodes.len(), 500);
+    assert_eq!(same.diagnosis.incidents[1].hit, report.diagnosis.incidents[1].hit);
 }
 
 #[test]

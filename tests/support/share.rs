@@ -28,11 +28,6 @@ pub fn hidden(outgoing: &Outgoing, report: &Report, hide: HideOptions) -> Outgoi
     outgoing.with_aliases(&mut aliases(&[report], &outgoing.quotes, hide))
 }
 
-/// All its texts, without their names.
-pub fn text(outgoing: &Outgoing) -> String {
-    outgoing.payload().texts.iter().map(|named| named.text.as_str()).collect()
-}
-
 /// What the recipient of a link gets.
 pub fn opened(payload: &Payload) -> (Session, Report) {
     let notes = Notes::read(&payload.notes, NAME);

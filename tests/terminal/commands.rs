@@ -106,7 +106,7 @@ fn a_link_can_be_reviewed_and_masked() {
     let stderr = |output: &std::process::Output| String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(out(&run(&["link", "--review", &path])).contains("LEAK_*open<sesame>"));
     let link = run(&["link", &path]);
-    assert!(stderr(&link).lines().count() == 1 && stderr(&link).contains("--review"), "{}", stderr(&link));
+    assert!(stderr(&link).contains("LEAK_*open<sesame>") && stderr(&link).contains("--mask"), "{}", stderr(&link));
     let masks = ["--mask", "leakcorp", "--mask", "LEAK_*open<sesame>"];
     let (link, masked_link) = (out(&link), out(&run(&[&["link", &path], &masks[..]].concat())));
     let opened = out(&run(&["open", masked_link.trim(), "--verbose"]));
@@ -123,8 +123,8 @@ fn a_link_can_be_reviewed_and_masked() {
         &["drill", &path],
     ] {
         let output = fed(&[command, &masks].concat(), if command[0] == "drill" { b"kubectl get pods -n shop\nsolution\n" } else { b"" });
-        assert_eq!((output.status.code(), stderr(&output).as_str()), (Some(0), ""), "{command:?}");
-        assert!(!out(&output).to_lowercase().contains("leak"), "{command:?}: {}", out(&output));
+        let printed = out(&output) + &stderr(&output);
+        assert!(output.status.success() && !printed.to_lowercase().contains("leak"), "{command:?}: {printed}");
     }
     let unused = stderr(&run(&["diagnose", "--mask", "leakcorp", "--mask", "absent", &path]));
     assert!(unused.contains("--mask value 2 was not found") && !unused.contains("absent"), "{unused}");

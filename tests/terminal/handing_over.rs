@@ -32,7 +32,9 @@ fn other_lines_of_a_long_log_are_shared_only_on_request() {
         assert!(usual.contains("gatehouse") && !usual.contains("Zq41"), "{usual}");
         assert!(full.contains("Zq41"), "{full}");
     }
-    assert!(out(&fed(&["drill", "--review", "-"], TRACE)).contains("Zq41"), "a drill keeps the whole log");
+    let pods = b"$ kubectl get pods -n shop\nNAME    READY   STATUS             RESTARTS   AGE\napi-0   0/1     CrashLoopBackOff   9          2h\n";
+    let drill = fed(&["drill", "--review", "-"], &[pods, TRACE].concat());
+    assert!(out(&drill).contains("Zq41") && err(&drill).contains("Zq41"), "a drill has the failing pod's log, and lists it");
 }
 
 #[test]

@@ -211,8 +211,8 @@ fn no_shared_form_has_a_planted_value() {
 
 /// Outputs that name a node or a host only in passing.
 const HOSTS: [&str; 13] = [
-    "$ kubectl get ingress -n quay\nNAME   CLASS   HOSTS                        ADDRESS   PORTS   AGE\ntill   nginx   §.example.com             80      2h\n",
-    "$ kubectl get svc -n quay\nNAME   TYPE           CLUSTER-IP   EXTERNAL-IP                  PORT(S)        AGE\ntill   LoadBalancer   10.96.0.7    §.elb.test.com      80:30080/TCP   2h\n",
+    "$ kubectl get ingress -n quay\nNAME   CLASS   HOSTS                        ADDRESS   PORTS   AGE\ntill   nginx   §.example.com               80      2h\n",
+    "$ kubectl get svc -n quay\nNAME   TYPE           CLUSTER-IP   EXTERNAL-IP                  PORT(S)        AGE\ntill   LoadBalancer   10.96.0.7    §.elb.test.com    80:30080/TCP   2h\n",
     "$ kubectl --context arn:aws:eks:eu-west-1:123456789012:cluster/§ get pods\nNAME     READY   STATUS             RESTARTS   AGE\ntill-0   0/1     CrashLoopBackOff   9          2h\n",
     "$ kubectl get deploy -o wide\nNAME   READY   UP-TO-DATE   AVAILABLE   AGE   CONTAINERS   IMAGES                          SELECTOR\ntill   0/1     1            0           2h    till         §.example.com/till:1   app=till\n",
     "LAST SEEN   TYPE      REASON   OBJECT       MESSAGE\n1m          Warning   Failed   pod/till-0   Failed to pull image \"§.example.com/till:1\": not found\n",

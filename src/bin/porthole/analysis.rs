@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::export::clean::printable;
 use porthole::ingest::link_format::wrapped::is_parcel;
-use porthole::internal::SHARED_HEAD_LEN;
+use porthole::internal::{SHARED_HEAD_LEN, is_page};
 use porthole::link::contents::{NAME, PREFIX};
 use porthole::phrase;
 use porthole::redact::masks::Masks;
@@ -31,10 +31,11 @@ pub fn empty_session(options: &Options) -> Session {
 pub fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
     let mut session = empty_session(options);
     for input in inputs {
-        // The name says that someone else has shared the text.
-        let is_received = input.is_named && input.name != NAME && input.bytes(SHARED_HEAD_LEN).is_ok_and(|head| is_parcel(&head));
-        if is_received {
-            porthole::internal::add_named(&mut session, &[PREFIX, &input.name].concat(), input.origin);
+        let head = input.bytes(SHARED_HEAD_LEN).ok().filter(|head| input.is_named && input.name != NAME && is_parcel(head));
+        if let Some(head) = head {
+            // The name says that someone else has shared the text. A page in a folder would be skipped.
+            let name = if is_page(&head) { NAME.to_owned() } else { [PREFIX, &input.name].concat() };
+            porthole::internal::add_named(&mut session, &name, input.origin);
         } else if input.is_named {
             porthole::internal::add_named(&mut session, &input.name, input.origin);
         } else {

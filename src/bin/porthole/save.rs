@@ -3,6 +3,7 @@
 mod page;
 
 use std::fs::{self, OpenOptions};
+use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
@@ -66,7 +67,7 @@ pub fn check_shared(options: &Options) -> Result<(), Phrase> {
     check(options)
 }
 
-/// Writes the files of `--save`, and opens a page of its own for `--open`.
+/// Writes the files of `--save`. `--open` opens the saved page, or else a page of its own.
 pub fn write(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
     let (texts, shared): (Vec<_>, Vec<_>) = options.saves.iter().partition(|path| Content::of(path) == Content::Text);
     for path in texts {
@@ -80,12 +81,17 @@ pub fn write(session: &Session, report: &Report, options: &Options) -> Result<()
     }
     if !shared.is_empty() && report.understood() {
         let payload = fitting(share::payload(session, report, options, false)?)?;
-        for path in shared {
+        for path in &shared {
             write_file(path, &if Content::of(path) == Content::Page { Page::find()?.with(&payload) } else { payload.file() })?;
             notice(&phrase!("saved {path}", "已保存 {path}", path = path.display()), options.lang);
         }
     }
-    if options.open && report.understood() { open(session, report, options) } else { Ok(()) }
+    if !options.open || !report.understood() {
+        return Ok(());
+    }
+    let Some(saved) = shared.iter().find(|path| Content::of(path) == Content::Page) else { return open(session, report, options) };
+    notice(&open_in_browser(saved), options.lang);
+    Ok(())
 }
 
 /// Opens the whole masked text, so that the user can read every log.
@@ -124,10 +130,13 @@ fn how_to_open(path: &Path) -> Phrase {
 
 /// Creates a temporary folder that only the user can enter. It stays, because the browser reads the page later.
 fn private_folder() -> Result<PathBuf, Phrase> {
-    let mut builder = tempfile::Builder::new();
+    let path = std::env::temp_dir().join(format!("porthole-{:x}", RandomState::new().hash_one(std::process::id())));
+    let mut builder = fs::DirBuilder::new();
     #[cfg(unix)]
-    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    builder.prefix("porthole-").tempdir().map(tempfile::TempDir::keep).map_err(|error| unwritable(&std::env::temp_dir(), &error))
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    // This fails if someone else has made the folder.
+    builder.create(&path).map_err(|error| unwritable(&path, &error))?;
+    Ok(path)
 }
 
 fn write_file(path: &Path, bytes: &[u8]) -> Result<(), Phrase> {

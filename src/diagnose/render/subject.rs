@@ -33,7 +33,11 @@ struct Title<'t> {
 
 impl<'a> Subjects<'a> {
     pub(super) fn new(cluster: &'a Cluster) -> Self {
-        Self { cluster, has_several_namespaces: cluster.namespaces().len() > 1, has_ready_pod: BTreeMap::new() }
+        Self {
+            cluster,
+            has_several_namespaces: cluster.namespaces().len() > 1 || cluster.provenance.namespaces_of_sender > 1,
+            has_ready_pod: BTreeMap::new(),
+        }
     }
 
     /// The title of a candidate. An effect is read below its cause, which has already named their namespace.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::link::contents::{NAME, draft_of};
+use crate::link::contents::draft_of;
 use crate::link::draft::Draft;
 use crate::link::excerpt::plain::has_detailed_pods;
 use crate::link::excerpt::{Choice, Extent};
@@ -70,7 +70,7 @@ impl Outgoing {
     /// With one row for each pod that has no finding; `None` if that changes the story or nothing at all.
     fn with_pod_rows(&self) -> Option<Draft> {
         let report = Some(self.report()).filter(|report| has_detailed_pods(report))?;
-        let (text, notes) = (Redacted::whole(self.session(), report), Notes::read(&self.payload().notes, NAME));
+        let (text, notes) = (Redacted::whole(self.session(), report), Notes::read_own(&self.payload().notes));
         let choice = Choice { first: 0, extent: Extent::Used, wanted: &Wanted::default(), has_pod_rows: true };
         let rows = draft_of(report, &notes, choice, |filter, visit| text.walk(filter, visit));
         tells_story(&rows.report, report, None).then_some(rows)

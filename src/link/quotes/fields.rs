@@ -147,6 +147,10 @@ impl<'a> Reader<'a, '_> {
         }
         self.parents.push(Parent { column: entry.column, key, place: inner });
         self.columns.clear();
+        // A description with an empty section looks as if it had lost its indentation.
+        if self.is_description && matches!(key, "Spec" | "Status") && self.has_fields(entry) {
+            self.found.containers.push(self.extent(entry).into());
+        }
         if is_empty || (matches!(inner, Place::Fields | Place::Words | Place::Quantities) && is_quantity(value)) {
             return entry.at + 1;
         }
@@ -158,11 +162,18 @@ impl<'a> Reader<'a, '_> {
                 let (key, value) = if inner == Place::Labels { ("", value) } else { key_and_value(value) };
                 self.read_entry(&Entry { at: entry.at, column: start.len(), start, key, value }, inner)
             }
+            Place::Labels if self.are_fact_labels(value) => entry.at + 1,
             Place::Selector => entry.at + 1,
             Place::Words if is_word(value) => entry.at + 1,
             Place::Fields | Place::Words | Place::Rows if self.found.facts.has_known_words(value) => entry.at + 1,
             _ => self.mask_value(entry, key),
         }
+    }
+
+    /// `{app: web, tier: front}`
+    fn are_fact_labels(&self, map: &str) -> bool {
+        let Some(pairs) = map.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) else { return false };
+        pairs.split(',').map(|pair| key_and_value(pair.trim())).all(|(key, value)| self.found.facts.is_label(key) && is_word(value))
     }
 
     fn has_fields(&self, entry: &Entry<'_>) -> bool {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::base::strings::MASK;
 use crate::link::facts::{FieldType, field_type, is_selector_key, is_word, plain_key};
 use crate::link::quotes::{Found, QuoteKind};
 use crate::link::reduce::{Edit, Lines};
@@ -46,7 +47,7 @@ impl Found<'_> {
                 "message" if self.facts.is_known_sentence(cell) => continue,
                 "message" => {
                     kind = QuoteKind::Message;
-                    (cell.to_owned(), "…".to_owned())
+                    (cell.to_owned(), MASK.to_owned())
                 }
                 key if self.is_fact_cell(key, cell) => continue,
                 _ => (format!("{column}: {cell}"), EMPTY.to_owned()),

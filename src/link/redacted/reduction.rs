@@ -6,7 +6,6 @@ use std::ops::Range;
 
 use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
-use crate::diagnose::diagnosis::Diagnosis;
 use crate::ingest::prompt::prompted;
 use crate::link::draft::Place;
 use crate::link::redacted::commands::{Commands, possible_names};
@@ -15,6 +14,7 @@ use crate::link::redacted::requests::{Numbers, Requests};
 use crate::model::cluster::Cluster;
 use crate::model::comparison::stated_differences;
 use crate::model::log_fact::{LogFact, entries_of};
+use crate::model::traffic::Flow;
 use crate::redact::literals::Literals;
 use crate::redact::personal::{client_addresses, personal_fields, private_values};
 use crate::redact::{MASK, replace_ranges};
@@ -24,6 +24,8 @@ use crate::report::Report;
 const RESPONSE: &str = "(response omitted)";
 /// The events in which the kubelet repeats a container's command, or its output.
 const QUOTING_EVENTS: [&str; 3] = ["Unhealthy", "FailedPostStartHook", "FailedPreStopHook"];
+/// No answer names a route that has failed less often.
+const MIN_FAILURES: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Reduction {
@@ -72,9 +74,9 @@ impl Reduction {
             reduction.learn_public(cluster);
             reduction.learn_private(cluster);
         }
-        for (cluster, diagnosis) in report.clusters() {
+        for (cluster, _) in report.clusters() {
             reduction.learn_responses(cluster);
-            reduction.requests.named_routes.extend(named_routes(cluster, diagnosis));
+            reduction.requests.faulty_routes.extend(faulty_routes(cluster));
         }
         reduction
     }
@@ -283,17 +285,12 @@ impl Reduction {
     }
 }
 
-/// The routes that a title, a doubt or the impact of an incident names.
-fn named_routes(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<String> {
-    let sentences = diagnosis
-        .findings
-        .iter()
-        .map(|finding| &finding.title)
-        .chain(&diagnosis.doubt)
-        .chain(diagnosis.incidents.iter().flat_map(|incident| &incident.hit));
-    let named: BTreeSet<&str> = sentences.flat_map(|sentence| sentence.en.split([' ', ',', ';', '`'])).collect();
+/// The routes that keep failing or have become slow. An answer may name them.
+fn faulty_routes(cluster: &Cluster) -> impl Iterator<Item = String> {
+    let is_faulty =
+        |flow: &&Flow| flow.requests.iter().filter(|request| request.has_failed()).count() >= MIN_FAILURES || flow.slowdown().is_some();
     let flows = cluster.states().flat_map(|state| &state.provenance.traffic).flat_map(|log| log.flows.values());
-    flows.filter_map(|flow| flow.route.as_deref()).filter(|route| named.contains(route)).map(str::to_owned).collect()
+    flows.filter(is_faulty).filter_map(|flow| flow.route.as_deref().map(str::to_owned))
 }
 
 fn is_in(blocks: &BTreeMap<Place, u32>, place @ (source, line): Place) -> bool {

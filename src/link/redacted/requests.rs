@@ -12,11 +12,13 @@ use crate::parse::log::shapes::line;
 use crate::parse::log::timing::common_log_time;
 use crate::parse::record::Level;
 use crate::redact::MASK;
-use crate::redact::personal::private_values;
 
 /// Further values share one number, so that memory does not grow with the log.
 const MAX_NUMBERED: usize = 100_000;
 const MAX_WORD_LEN: usize = 16;
+/// In a route, a name follows these words.
+const PEOPLE: [&str; 12] =
+    ["u", "user", "users", "account", "accounts", "customer", "customers", "member", "members", "people", "profile", "profiles"];
 
 /// Gives each distinct value a number, which says nothing about the value.
 #[derive(Default)]
@@ -48,7 +50,7 @@ pub(super) struct Requests {
     segments: Numbers,
     clients: Numbers,
     /// The routes that keep their words, with `*` for each id.
-    pub named_routes: BTreeSet<String>,
+    pub faulty_routes: BTreeSet<String>,
 }
 
 impl Requests {
@@ -141,20 +143,25 @@ impl Requests {
     }
 
     /// `/api/users/4711/orders?page=2` becomes `/api/users/1/~2`: words still make distinct routes, and ids do not. A probe stays
-    /// recognisable, and so does a route that the answer names.
+    /// recognisable, and so does a faulty route, up to the first word that may be a name.
     pub(super) fn route(&self, target: &str) -> String {
         let segments = target.split(['?', ';', '#']).next().unwrap_or_default().split('/');
         let first_word = 1 + segments.clone().skip(1).take_while(|segment| is_api_prefix(segment)).count();
-        let is_named = self.named_routes.contains(&Request { path: target, ..Request::default() }.route());
-        let shared = |(place, segment): (usize, &str)| {
+        let mut keeps_words = self.faulty_routes.contains(&Request { path: target, ..Request::default() }.route());
+        let (mut shared, mut before) = (Vec::new(), "");
+        for (place, segment) in segments.enumerate() {
             let is_start = (1..first_word).contains(&place) || place == first_word && is_plain_word(segment);
+            if place >= first_word && !is_start {
+                keeps_words &= if is_id(segment) { place > first_word } else { is_route_word(segment) && !PEOPLE.contains(&before) };
+            }
             let stays = is_start
-                || (is_named && place <= MAX_SEGMENTS && !is_id(segment) && private_values(segment).is_empty())
+                || (keeps_words && place <= MAX_SEGMENTS && !is_id(segment))
                 || matches!(segment, "" | "*")
                 || is_probe_segment(segment);
-            if stays { segment.to_owned() } else { self.segments.placeholder(if is_id(segment) { "" } else { "~" }, segment) }
-        };
-        segments.enumerate().map(shared).collect::<Vec<_>>().join("/")
+            shared.push(if stays { segment.to_owned() } else { self.segments.placeholder(if is_id(segment) { "" } else { "~" }, segment) });
+            before = segment;
+        }
+        shared.join("/")
     }
 }
 
@@ -165,6 +172,11 @@ fn joined(words: impl IntoIterator<Item = Option<String>>) -> String {
 /// `api`, or a version such as `v2`. A long number after `v` is an id.
 fn is_api_prefix(segment: &str) -> bool {
     segment == "api" || matches!(segment.as_bytes(), [b'v', b'0'..=b'9', ..]) && !is_id(segment)
+}
+
+/// `checkout`, `price-list` or `getCart`.
+fn is_route_word(segment: &str) -> bool {
+    segment.starts_with(|c: char| c.is_ascii_lowercase()) && segment.split(['-', '_']).all(|word| is_plain_word(&word.to_ascii_lowercase()))
 }
 
 /// It may end in one digit, as `oauth2` does.

@@ -91,12 +91,14 @@ impl<'a> Answer<'a> {
         Some(Self { sentences, story: Vec::new(), affected: &[], rank: (note.severity, note.confidence), is_proved: true, edits: 0 })
     }
 
-    pub(super) fn is_in(&self, excerpt: &Report) -> bool {
+    /// Its rank among the incidents of an excerpt; `None` if that lacks it.
+    pub(super) fn place_in(&self, excerpt: &Report) -> Option<usize> {
         let incidents = &excerpt.diagnosis.incidents;
         if incidents.is_empty() {
-            return Answer::of_past(&excerpt.diagnosis).is_some_and(|past| past == *self);
+            return Answer::of_past(&excerpt.diagnosis).filter(|past| past == self).map(|_| 0);
         }
-        let mut namesakes = incidents.iter().filter(|incident| self.sentences.first() == Some(&&incident.headline));
-        namesakes.any(|incident| Answer::of_open(excerpt, incident) == *self)
+        incidents
+            .iter()
+            .position(|incident| self.sentences.first() == Some(&&incident.headline) && Answer::of_open(excerpt, incident) == *self)
     }
 }

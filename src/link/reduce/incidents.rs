@@ -79,7 +79,9 @@ fn reduced(
     let report = &whole.report;
     let incidents: Vec<Shared<'_>> =
         subject.incidents.iter().map(|at| Shared::at(subject.report, *at)?.find_in(report)).collect::<Option<_>>()?;
-    let sender = Sender { report, incidents: &incidents, claims: claims(report).collect(), pod_counts: pod_counts(&report.cluster) };
+    let is_ranked = places(&incidents, report).is_some_and(|places| places.is_sorted());
+    let sender =
+        Sender { report, incidents: &incidents, is_ranked, claims: claims(report).collect(), pod_counts: pod_counts(&report.cluster) };
     let outline = Outline::new(whole);
     let mut cited = wanted.lines_of(&outline);
     cited.extend(incidents.iter().flat_map(|incident| &incident.quoted).filter_map(|line| outline.line_of(*line)));
@@ -135,13 +137,17 @@ pub(super) fn group<'a>(cluster: &'a Cluster, id: &'a ObjectRef) -> Group<'a> {
         Some(pod) => WorkloadId::around(pod).name(),
         None => without_generated(&id.name, matches!(id.kind, Kind::Pod | Kind::EndpointSlice)),
     };
-    (id.namespace.as_deref(), if id.kind == Kind::Node { &id.name } else { without_ordinal(name).unwrap_or(name) })
+    // The number at the end of `shard-2` is an ordinal only in the names of a StatefulSet's pods and claims.
+    let has_ordinal = matches!(id.kind, Kind::Pod | Kind::PersistentVolumeClaim) && name == id.name;
+    (id.namespace.as_deref(), if id.kind == Kind::Node { &id.name } else { without_ordinal(name).filter(|_| has_ordinal).unwrap_or(name) })
 }
 
 /// The report of the sender, which an excerpt must not contradict.
 struct Sender<'a> {
     report: &'a Report,
     incidents: &'a [Shared<'a>],
+    /// Whether the report has the incidents in this order.
+    is_ranked: bool,
     claims: BTreeSet<Claim<'a>>,
     pod_counts: BTreeMap<Group<'a>, usize>,
 }
@@ -151,7 +157,7 @@ type Claim<'a> = (Option<&'a ObjectRef>, &'a str);
 
 impl Sender<'_> {
     fn accepts(&self, excerpt: &Report) -> bool {
-        self.incidents.iter().all(|incident| incident.answer.is_in(excerpt))
+        places(self.incidents, excerpt).is_some_and(|places| places.is_sorted() || !self.is_ranked)
             && unread_lines(excerpt) <= unread_lines(self.report)
             && claims(excerpt).all(|it| self.claims.contains(&it))
             && pod_counts(&excerpt.cluster).into_iter().all(|(group, count)| {
@@ -159,6 +165,10 @@ impl Sender<'_> {
             })
             && has_same_states(&excerpt.cluster, &self.report.cluster)
     }
+}
+
+fn places(incidents: &[Shared<'_>], report: &Report) -> Option<Vec<usize>> {
+    incidents.iter().map(|incident| incident.answer.place_in(report)).collect()
 }
 
 fn claims(report: &Report) -> impl Iterator<Item = Claim<'_>> {

@@ -20,7 +20,6 @@ use crate::report::Report;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Step {
     Revisions,
-    SecondNamespace,
     /// The object with the newest time, from which ages are counted.
     Clock,
     Configuration,
@@ -133,7 +132,7 @@ impl<'a> Objects<'a> {
         let (cluster, outline) = (self.cluster, selection.outline);
         let callers = self.callers();
         let mut near: BTreeSet<&str> = self.needed_by(&callers).into_iter().filter_map(|id| id.namespace.as_deref()).collect();
-        near.extend(callers.iter().copied().chain(self.second_namespace()).filter_map(|(namespace, _)| namespace));
+        near.extend(callers.iter().filter_map(|(namespace, _)| *namespace));
         let components = cluster.pods.values().filter(|pod| pod.component.is_some());
         let platform: BTreeSet<&str> = components.filter_map(|pod| pod.id.namespace.as_deref()).collect();
         let of_clock = self.clock.and_then(|line| self.owner_near(&(line..line + 1))?.namespace.as_deref());
@@ -163,7 +162,7 @@ impl<'a> Objects<'a> {
 
     pub(super) fn steps(&self, selection: &Selection<'_>) -> Steps<Step> {
         let (cluster, outline) = (self.cluster, selection.outline);
-        let (callers, second_namespace) = (self.callers(), self.second_namespace());
+        let callers = self.callers();
         let needed = self.needed_by(&callers);
         let events: BTreeMap<usize, bool> =
             cluster.events.iter().filter_map(|event| Some((outline.line_of(event.span)?, event.kind == "Warning"))).collect();
@@ -216,7 +215,6 @@ impl<'a> Objects<'a> {
                 add(match of_kind {
                     None if id.kind == Kind::Node => Step::Nodes,
                     _ if callers.contains(&own) => Step::Callers,
-                    _ if second_namespace == Some(own) => Step::SecondNamespace,
                     None if self.causes.iter().any(|(namespace, _)| *namespace == own.0) => Step::SameNamespace,
                     None => Step::OtherDrawn,
                     Some(_) if matches!(id.kind, Kind::PersistentVolume | Kind::PersistentVolumeClaim | Kind::Lease) => {
@@ -268,26 +266,6 @@ impl<'a> Objects<'a> {
             graph.links().iter().filter(|link| link.relation == Relation::Needs && groups.contains(&group(self.cluster, &link.from)));
         let direct: BTreeSet<&ObjectRef> = needs.flat_map(|link| link.targets.iter()).collect();
         direct.iter().flat_map(|id| graph.links_from(id)).flat_map(|link| link.targets.iter()).chain(direct.iter().copied()).collect()
-    }
-
-    /// Titles name the namespace only if the text has several. If the incident has just one, this is the smallest healthy group of another,
-    /// or without pods there, any of its objects.
-    fn second_namespace(&self) -> Option<Group<'a>> {
-        let involved =
-            self.cluster.pods.keys().chain(self.cluster.others.keys()).filter(|id| self.involved.contains(&group(self.cluster, id)));
-        let mut namespaces = involved.filter_map(|id| id.namespace.as_deref());
-        let own = namespaces.next().filter(|first| namespaces.all(|other| other == *first))?;
-        let is_elsewhere = |id: &ObjectRef| id.namespace.as_deref().is_some_and(|other| other != own);
-        let mut costs: BTreeMap<Group<'a>, (bool, bool, usize)> = BTreeMap::new();
-        for pod in self.cluster.pods.values().filter(|pod| is_elsewhere(&pod.id)) {
-            let (fails, is_platform, pods) = costs.entry(group(self.cluster, &pod.id)).or_default();
-            *fails |= pod.is_well() != Some(true);
-            // A lone part of the platform leads to conclusions about the others.
-            *is_platform |= pod.component.is_some();
-            *pods += 1;
-        }
-        let cheapest = costs.into_iter().min_by_key(|(_, cost)| *cost).map(|(group, _)| group);
-        cheapest.or_else(|| Some(group(self.cluster, self.cluster.others.keys().find(|id| is_elsewhere(id))?)))
     }
 }
 

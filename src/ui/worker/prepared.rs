@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::ingest::link_format::Payload;
 use crate::link::cover::CoverDraft;
-use crate::link::names::aliases;
+use crate::link::names::{aliases, aliases_in_order};
 use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::Scope;
 use crate::redact::aliases::Aliases;
@@ -45,8 +45,16 @@ impl WorkerState {
         let (edited, hidden_side) = (reduced.0.without(&struck), reduced.1.as_ref().map(|side| side.without(&struck)));
         let reports = [Some(self.shared()?.1), reduced.1.as_ref().map(Outgoing::report)];
         let quotes: Vec<_> = edited.quotes.iter().chain(hidden_side.iter().flat_map(|side| &side.quotes)).cloned().collect();
-        let mut aliases = aliases(&reports.into_iter().flatten().collect::<Vec<_>>(), &quotes, choices.hide);
-        let (file, hidden_side) = (edited.with_aliases(&mut aliases), hidden_side.map(|side| side.with_aliases(&mut aliases)));
+        let mut aliases = match choices.homework {
+            Some(_) => aliases_in_order(self.shared()?.1, &quotes, choices.hide),
+            None => aliases(&reports.into_iter().flatten().collect::<Vec<_>>(), &quotes, choices.hide),
+        };
+        let (mut file, hidden_side) = (edited.with_aliases(&mut aliases), hidden_side.map(|side| side.with_aliases(&mut aliases)));
+        if let Some(seed) = choices.homework {
+            let mut renaming = aliases.clone();
+            let expected: BTreeSet<String> = homework(reduced.0.report(), seed).iter().map(|text| renaming.text(text)).collect();
+            file.differs |= expected != homework(file.report(), seed).into_iter().collect();
+        }
         let prepared = Prepared { choices, reduced, edited, file, hidden_side, aliases, link: None };
         self.prepared.replace(Some(prepared.clone()));
         Some(prepared)

@@ -35,7 +35,7 @@ pub const DRAW: Command = Command {
 fn draw(options: &Options) -> Result<u8, Phrase> {
     let (session, report) = analyzed(&options.paths(0)?, options)?;
     let outgoing = share::outgoing(&session, &report, &Contents::default())?;
-    let report = outgoing.report();
+    let (code, report) = (exit_code(&report, None), outgoing.report());
     let scene = scene_for_file(report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
     let time = report.cluster.now.as_ref().map(|it| it.value.utc());
     let poster = Poster::new(scene, &report.diagnosis, Some(0), report.cluster.name.as_deref(), time.as_deref(), options.lang);
@@ -44,5 +44,5 @@ fn draw(options: &Options) -> Result<u8, Phrase> {
         Drawing::Drawio => poster.drawio(),
         Drawing::Svg => poster.svg(None),
     })?;
-    Ok(exit_code(report, None))
+    Ok(code)
 }
