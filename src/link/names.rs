@@ -153,7 +153,7 @@ impl Names {
         if key.eq_ignore_ascii_case("image") || key.eq_ignore_ascii_case("images") {
             value.split(',').for_each(|image| self.add_image(image));
         } else if HOST_FIELDS.iter().any(|field| field.eq_ignore_ascii_case(key)) {
-            value.split([',', ' ']).for_each(|host| self.add_host(cluster, host.trim_matches(['[', ']', '"', '*', '.'])));
+            value.split([',', ' ']).for_each(|host| self.add_host(cluster, without_wildcard(host)));
         }
     }
 
@@ -205,6 +205,11 @@ fn node_names(cluster: &Cluster) -> Vec<String> {
     names.extend(cluster.logs.iter().filter(|fact| fact.is_of_node_service()).filter_map(|fact| fact.name.as_deref()));
     // Leave out placeholders for missing names.
     names.into_iter().filter(|name| is_name(name)).map(str::to_owned).collect()
+}
+
+/// `example.com` for `*.example.com`, also after the namespace that an Istio Gateway puts before it.
+fn without_wildcard(host: &str) -> &str {
+    host.rsplit('/').next().unwrap_or(host).trim_matches(['[', ']', '"', '*', '.'])
 }
 
 fn is_address(host: &str) -> bool {

@@ -149,22 +149,26 @@ impl Outgoing {
     }
 }
 
-/// The smallest excerpt with all objects that tells the sender's story, or else has the same faults. If none does, the smallest of all.
+/// The smallest excerpt with all objects that tells the sender's story and has the same arrows, or else comes closest to that.
 fn faithful_excerpt(redacted: &Redacted<'_>, notes: &Notes, choice: Choice<'_>, is_faithful: &dyn Fn(&Report) -> bool) -> Draft {
     let sender = redacted.report();
     let with = |extent| draft_of(sender, notes, Choice { extent, ..choice }, |filter, visit| redacted.walk(filter, visit));
-    let has_faults = |draft: &Draft| story::has_same_faults(&draft.report.diagnosis, &sender.diagnosis);
     let is_short = sender.lines() <= MAX_LINES_TRIED_WHOLE;
+    let merits = |Draft { report, .. }: &Draft| {
+        let has_story = is_faithful(report);
+        let has_arrows = has_story && (!is_short || story::arrows(report) == story::arrows(sender));
+        [has_story, has_arrows, has_story || story::has_same_faults(&report.diagnosis, &sender.diagnosis)]
+    };
     let mut best = with(Extent::Used);
-    if best.payload.is_too_large() || is_faithful(&best.report) {
-        return best;
-    }
-    for larger in [Extent::Quoted].into_iter().chain(is_short.then_some(Extent::All)).map(with) {
-        if is_faithful(&larger.report) {
-            return larger;
+    let mut best_merits = merits(&best);
+    for extent in [Extent::Quoted].into_iter().chain(is_short.then_some(Extent::All)) {
+        if best_merits == [true; 3] || best.payload.is_too_large() {
+            break;
         }
-        if has_faults(&larger) && !has_faults(&best) {
-            best = larger;
+        let larger = with(extent);
+        let own = merits(&larger);
+        if own > best_merits {
+            (best, best_merits) = (larger, own);
         }
     }
     best

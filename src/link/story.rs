@@ -67,10 +67,17 @@ pub(super) fn whole(report: &Report) -> Vec<String> {
             all.extend(next.into_iter().map(|step| step.command.clone()));
         }
         all.extend(diagnosis.unexplained.iter().map(|error| format!("{} {}", error.count, error.message)));
-        for link in cluster.graph.links() {
-            let (port, is_resolved) = (link.port.as_ref().and_then(Node::text).unwrap_or_default(), link.state == State::Resolved);
-            all.push(format!("{} {} {port} {} {is_resolved}", link.from.name, link.wanted.name, link.targets.len()));
-        }
+    }
+    all.extend(arrows(report));
+    all
+}
+
+/// The calls and references that the diagram draws.
+pub(super) fn arrows(report: &Report) -> Vec<String> {
+    let mut all = Vec::new();
+    for link in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.graph.links()) {
+        let (port, is_resolved) = (link.port.as_ref().and_then(Node::text).unwrap_or_default(), link.state == State::Resolved);
+        all.push(format!("{} {} {port} {} {is_resolved}", link.from.name, link.wanted.name, link.targets.len()));
     }
     all
 }

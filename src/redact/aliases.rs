@@ -2,7 +2,7 @@
 
 mod camel_case;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -77,7 +77,8 @@ pub struct Replacement {
 
 /// Generic names that identify nobody. Many also occur in kubectl's own output, where they must not be replaced.
 const COMMON: &str = " admin aks api app application apps argocd auth backend build cache ci cluster com config control-plane controlplane core data database db \
-    default demo dev development dns docker docker-desktop edge eks env events example frontend gateway gke image infra infrastructure ingress internal io \
+    default demo dev development dns docker docker-desktop edge eks env events example example.com example.net example.org \
+    frontend gateway gke image infra infrastructure ingress internal io \
     jobs k3s k8s kind kind-control-plane kube kubernetes kubernetes-admin lab labels local localhost logging logs main management master metrics minikube monitor \
     monitoring name namespace net network node nodes ops org platform pod pods prod production proxy public qa queue registry secret security \
     server service services shared spec stage staging state status storage svc system test testing tools type users volume web worker ";
@@ -109,7 +110,9 @@ impl Aliases {
         }
         if hide.hosts {
             it.assign(names.nodes, AliasKind::Host, "node-", "");
-            it.assign(names.hosts, AliasKind::Host, "host-", ".example");
+            let first = it.all.len();
+            it.assign(names.hosts.clone(), AliasKind::Host, "host-", ".example");
+            it.keep_subdomains(first, &names.hosts);
             let parts = names.contexts.iter().flat_map(|context| context.split(|c| !word(c)));
             it.assign(parts.map(str::to_owned).collect(), AliasKind::Host, "context-", "");
         }
@@ -151,6 +154,23 @@ impl Aliases {
             }
             self.names.entry(name.clone()).or_insert(self.all.len());
             self.all.push(Replacement { kind, was: name, is, count: 0 });
+        }
+    }
+
+    /// Puts the pseudonym of a host below that of its domain, so that a wildcard still matches it. `first` is the index of the first host.
+    fn keep_subdomains(&mut self, first: usize, hosts: &[String]) {
+        let listed: BTreeSet<&str> = hosts.iter().map(String::as_str).collect();
+        let mut indices: Vec<usize> = (first..self.all.len()).collect();
+        indices.order_by_key(|at| self.all.get(*at).map(|it| it.was.len()));
+        for at in indices {
+            let Some(Replacement { was, is, .. }) = self.all.get(at) else { continue };
+            let domains = was.match_indices('.').filter_map(|(dot, _)| was.get(dot + 1..));
+            let Some((depth, domain)) = (1..).zip(domains).find(|(_, domain)| listed.contains(domain)) else { continue };
+            let of_domain = self.names.get(domain).and_then(|at| self.all.get(*at)).map_or(domain, |it| &it.is);
+            let pseudonym = is.trim_end_matches("example").repeat(depth) + of_domain;
+            if let Some(it) = self.all.get_mut(at) {
+                it.is = pseudonym;
+            }
         }
     }
 

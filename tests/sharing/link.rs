@@ -99,7 +99,7 @@ fn a_link_gives_the_same_report() {
         let size = |it: &Outgoing| it.payload().texts.iter().map(|it| it.text.len()).sum::<usize>();
         let (last, after_two) = opened(&further);
         if size(&further) > size(&shared) || describe(&last, &after_two, false) != describe(&again, &same, false) {
-            changes.lock().unwrap().push(name);
+            changes.lock().unwrap().push(&inputs[0].0);
         }
         // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
         let quoted = !name.ends_with("mangled");

@@ -205,14 +205,23 @@ fn open_starts_the_browser_or_says_how_to_open_the_file() {
     let cluster = Cluster::new("collect-open", "");
     fs::write(cluster.folder.join("page.html"), r#"<meta name="porthole-shared" content="">"#).unwrap();
     cluster.script("browser", "#!/bin/sh\ntest -s \"$1\"\n");
+    let temporary = cluster.folder.join("temporary");
+    fs::create_dir(&temporary).unwrap();
+    let open = |more: &[&str], page, browser| {
+        let mut command = cluster.command(&[&["--open"], more].concat());
+        command.env("PORTHOLE_PAGE", page).env("BROWSER", browser).env("TMPDIR", &temporary).output().unwrap()
+    };
     for (page, browser, message) in [
-        ("page.html", "browser", "opened porthole-1.html in the browser"),
-        ("page.html", "absent", "cannot start a browser; open porthole-2.html"),
-        ("absent.html", "browser", "drop porthole-1.porthole on it"),
+        ("page.html", "browser", "/not-for-sharing.html in the browser"),
+        ("page.html", "absent", "/not-for-sharing.html in one yourself"),
+        ("absent.html", "browser", "/not-for-sharing.porthole on it"),
     ] {
-        let output = cluster.command(&["--open"]).env("PORTHOLE_PAGE", page).env("BROWSER", browser).output().unwrap();
+        let output = open(&[], page, browser);
         assert!(output.status.success() && err(&output).contains(message), "{}", err(&output));
     }
+    let folders = fs::read_dir(&temporary).unwrap().map(|entry| entry.unwrap().metadata().unwrap());
+    assert_eq!(folders.map(|folder| folder.permissions().mode() & 0o777).collect::<Vec<_>>(), [0o700; 3]);
+    assert!(err(&open(&["--save", "opened.html"], "page.html", "browser")).contains("opened opened.html in the browser"));
 }
 
 #[test]

@@ -10,7 +10,7 @@ const TRACE: &[u8] = b"$ kubectl logs api-0 -n shop\nstarting as shop/Zq41\nERRO
 fn the_link_for_an_incident_says_that_it_is_an_excerpt() {
     let link = out(&run(&["link", "--incident", "1", RECORDING]));
     let report = out(&run(&["open", link.trim()]));
-    assert!(report.contains("This is an excerpt for one incident") && report.contains(DECISIVE), "{report}");
+    assert!(report.contains("This is an excerpt.") && report.contains(DECISIVE), "{report}");
     let beyond = run(&["link", "--incident", "9", RECORDING]);
     assert!(beyond.status.code() == Some(1) && err(&beyond).contains("there is no incident 9"), "{}", err(&beyond));
 }

@@ -97,6 +97,8 @@ impl<'a> Reader<'a, '_> {
         let (facts, Entry { key, value, .. }) = (&self.found.facts, *entry);
         let is_fact = match place {
             Place::Fields | Place::Words | Place::Named if !key.is_empty() => return self.read_field(entry, place),
+            // The data of a ControllerRevision is a template.
+            Place::Settings if key == "spec" && self.has_fields(entry) => return self.read_field(entry, Place::Fields),
             Place::Settings if !key.is_empty() && is_word(key) => return self.read_setting(entry, key),
             Place::Arguments => return self.read_argument(entry),
             Place::Rows => return self.read_row(entry.at),

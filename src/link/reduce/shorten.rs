@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::strings::{is_variant, template_of};
 use crate::link::quotes::logs::{split_prefix, times};
 use crate::link::reduce::{Edit, Selection};
+use crate::model::graph::Address;
 use crate::model::log_fact::{LogFact, code_names_of, meaning_of};
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::{message_of_line, time_of_line};
@@ -19,7 +20,7 @@ const MAX_WORDS: usize = 150;
 /// More kinds of line are not compared with each other.
 const MAX_KINDS: usize = 200;
 
-/// Cuts each known message to the words that its entry matches, its request id and its names from code.
+/// Cuts each known message to the words that its entry matches, the addresses that it calls, its request id and its names from code.
 pub(super) fn to_matched_words(selection: &Selection<'_>, report: &Report, lines: &[usize]) -> Vec<Edit> {
     let mut facts: BTreeMap<u64, &LogFact> = BTreeMap::new();
     for fact in report.states().flat_map(|state| &state.logs).filter(|fact| !fact.signature.is_empty()) {
@@ -57,18 +58,23 @@ pub(super) fn to_matched_words(selection: &Selection<'_>, report: &Report, lines
 fn matched_words(message: &str, fact: Option<&LogFact>) -> Option<String> {
     let mut words: Vec<&str> = message.split(' ').collect();
     let meaning = meaning_of(message, fact).filter(|_| words.len() <= MAX_WORDS)?;
-    let names = code_names_of(message);
+    let (names, called) = (code_names_of(message), addresses(message));
     for at in 0..words.len() {
         let is_id = words.get(at.saturating_sub(1)..=at).is_some_and(|pair| is_request_id(&pair.join(" ")));
         let Some(word) = words.get_mut(at).filter(|word| !is_id && !names.iter().any(|name| word.contains(&name.value))) else { continue };
         let removed = std::mem::replace(word, "…");
-        if meaning_of(&joined(&words), fact).as_ref() != Some(&meaning)
+        let short = joined(&words);
+        if (addresses(&short) != called || meaning_of(&short, fact).as_ref() != Some(&meaning))
             && let Some(word) = words.get_mut(at)
         {
             *word = removed;
         }
     }
     Some(joined(&words))
+}
+
+fn addresses(message: &str) -> Vec<Address<'_>> {
+    Address::all_in_message(message).collect()
 }
 
 fn joined(words: &[&str]) -> String {
