@@ -16,7 +16,7 @@ static TABLE: LazyLock<Table> = LazyLock::new(|| Table::parse(include_str!("fact
 const MAX_DIGITS: usize = 5;
 /// The longest name that Kubernetes accepts.
 const MAX_NAME_LEN: usize = 253;
-/// What may stand beside a number: `128Mi`, `5d3h`, `x12`, `v1beta1`, `22T09`.
+/// The letters that a number may have: `128Mi`, `5d3h`, `x12`, `v1beta1`, `22T09`.
 const UNITS: &str = "ms us ns s m h d y Ki Mi Gi Ti k K M G T Z x xx v alpha beta a";
 /// The options of kubectl whose value is a name.
 const NAMING_OPTIONS: [&str; 6] = ["namespace", "context", "cluster", "container", "selector", "field-selector"];

@@ -121,6 +121,11 @@ impl Outgoing {
         &self.draft.report
     }
 
+    /// Whether its diagram has every arrow of the sender's. A call that is built from masked variables is lost.
+    pub fn has_arrows_of(&self, sender: &Report) -> bool {
+        story::arrows(self.report()) == story::arrows(sender)
+    }
+
     /// The session of that report.
     pub fn session(&self) -> &Session {
         &self.draft.session
@@ -149,7 +154,7 @@ impl Outgoing {
     }
 }
 
-/// The smallest excerpt with all objects that tells the sender's story and has the same arrows, or else comes closest to that.
+/// The smallest excerpt with all objects that has the sender's answer and arrows, or else comes closest to that.
 fn faithful_excerpt(redacted: &Redacted<'_>, notes: &Notes, choice: Choice<'_>, is_faithful: &dyn Fn(&Report) -> bool) -> Draft {
     let sender = redacted.report();
     let with = |extent| draft_of(sender, notes, Choice { extent, ..choice }, |filter, visit| redacted.walk(filter, visit));

@@ -1,4 +1,4 @@
-//! What a reader learns from a report, as sentences without line numbers. Two reports with equal sentences tell the same story.
+//! What a reader learns from a report, as sentences without line numbers. Two reports with equal sentences give the same answer.
 
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Finding, Severity};

@@ -96,7 +96,8 @@ fn a_link_gives_the_same_report() {
         let shared = share::file(&session, &report);
         let (again, same) = opened(&shared);
         let further = share::file(&again, &same);
-        let size = |it: &Outgoing| it.payload().texts.iter().map(|it| it.text.len()).sum::<usize>();
+        // Joining a wrapped line adds spaces.
+        let size = |it: &Outgoing| it.payload().texts.iter().map(|it| it.text.replace([' ', '\n'], "").len()).sum::<usize>();
         let (last, after_two) = opened(&further);
         if size(&further) > size(&shared) || describe(&last, &after_two, false) != describe(&again, &same, false) {
             changes.lock().unwrap().push(&inputs[0].0);

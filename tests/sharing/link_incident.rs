@@ -40,7 +40,7 @@ fn counts(report: &Report) -> Vec<String> {
         .parts
         .iter()
         .flat_map(|part| part.captions.iter().map(move |it| format!("{:?} {}", part.captions[0], caption_text(it, Lang::En))));
-    texts.filter(|it| (it.contains(" ready") && !it.ends_with("Not ready")) || it.contains('×')).collect()
+    texts.filter(|it| it.contains(" ready") || it.contains('×')).collect()
 }
 
 #[test]
@@ -104,12 +104,16 @@ fn large_cluster() -> String {
 fn the_links_of_a_large_cluster_are_short_and_have_no_other_counts() {
     let (session, report) = read(&vec![("cluster.txt".to_owned(), large_cluster().into_bytes())]);
     let at = report.diagnosis.incidents.iter().position(|it| it.headline.en.contains("shop/cart")).unwrap();
-    let true_counts = counts(&report);
+    let siblings = |report: &Report, pod: &str| {
+        let workload = pod.rsplit_once('-').unwrap().0;
+        report.cluster.pods.keys().filter(|id| id.name.rsplit_once('-').unwrap().0 == workload).count()
+    };
     for (scope, max_pods) in [(Scope::Incident(at), 10), (Scope::Needed, 700)] {
         let shared = share::link(&session, &report, scope);
         let (_, received) = opened(&shared);
         assert!(received.cluster.pods.len() < max_pods, "{scope:?}");
-        assert_eq!(counts(&received).into_iter().find(|it| !true_counts.contains(it)), None, "{scope:?}");
+        let miscounted = received.cluster.pods.keys().find(|id| siblings(&received, &id.name) != siblings(&report, &id.name));
+        assert_eq!(miscounted, None, "{scope:?}");
     }
 }
 
@@ -134,7 +138,7 @@ fn other_faults_stay_out_if_no_other_namespace_has_pods() {
     let (session, report) = read(&vec![("paste".to_owned(), text.into_bytes())]);
     let (_, received) = opened(&share::link(&session, &report, Scope::Incident(0)));
     assert_eq!(answer(&received, 0), answer(&report, 0));
-    assert_eq!(received.cluster.others.len(), 1);
+    assert!(received.cluster.others.is_empty());
     let left_out = PartId::Pod(report.cluster.others.keys().next_back().unwrap().clone());
     assert_eq!(explain(&received, &left_out).subtitle.en, "not in this excerpt");
 }

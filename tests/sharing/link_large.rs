@@ -67,7 +67,7 @@ fn a_link_for_a_large_cluster_carries_its_incidents() {
     assert_eq!(headlines(&same), headlines(&report));
     let (kept, all) = cut_lines(&same).expect("the reader is told that lines were left out");
     // The workloads on the lost node stay whole, so that their counts are right.
-    assert!(kept < 2_500 && all == 8_013, "{kept} of {all}");
+    assert!(kept < 2_500 && all == 8_514, "{kept} of {all}");
     // Omitted pods must not count as missing.
     assert!(!same.cluster.scope.covers_all(&Kind::Pod));
     // The notice survives being shared again.

@@ -83,7 +83,7 @@ fn a_link_gives_the_same_report_as_the_files() {
         report["sources"].take();
         for finding in report["findings"].as_array_mut().expect("findings") {
             for line in finding["evidence"].as_array_mut().expect("evidence") {
-                // A link omits the lines that no rule reads, so line numbers differ, and so do the notes that name a distant object.
+                // A link omits the lines that no rule reads, so line numbers differ, and a note may lose the name of its object.
                 line["line"].take();
                 line["source"].take();
                 line["note"].take();

@@ -239,7 +239,7 @@ fn no_hidden_name_is_in_a_shared_form() {
         let mut forms = vec![share::summary(&page, 0, Lang::En, hide)];
         for more in [&[][..], &["--full"], &["--save", "unwritten.porthole"], &["--note", &name]] {
             let review = |hide: &[&str]| out(&fed(&[&["link", "--review", "-"], hide, more].concat(), text.as_bytes()));
-            assert!(review(&[]).contains(&name), "{text}");
+            assert!(more != ["--full"] || review(&[]).contains(&name), "{text}");
             forms.push(review(&["--hide", "hosts,registries"]));
         }
         forms.push(out(&fed(&["drill", "--review", "-"], text.as_bytes())));

@@ -117,7 +117,7 @@ fn print_report_of(session: &Session, report: &Report, outgoing: Option<&Outgoin
             Source { quote: &|span| session.line_text(span).into(), lines: Some(&|source, from, to| session.lines(source, from, to)) };
         return print(report, &source, &[], options);
     }
-    // A fault that lies in a masked value is lost in every share. A summary must still agree with the exit code.
+    // A fault inside a masked value is lost in every share. A summary must still agree with the exit code.
     let redacted = Redacted::new(session, report);
     print(redacted.report(), &Source { quote: &|span| redacted.line_text(span).into(), lines: None }, &[], options)
 }

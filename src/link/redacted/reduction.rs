@@ -11,8 +11,10 @@ use crate::link::draft::Place;
 use crate::link::redacted::commands::{Commands, possible_names};
 use crate::link::redacted::needed_names::Values;
 use crate::link::redacted::requests::{Numbers, Requests};
+use crate::link::reduce::fields::key_and_value;
 use crate::model::cluster::Cluster;
 use crate::model::comparison::stated_differences;
+use crate::model::graph::{Relation, State};
 use crate::model::log_fact::{LogFact, entries_of};
 use crate::model::traffic::Flow;
 use crate::redact::literals::Literals;
@@ -49,6 +51,8 @@ pub(super) struct Reduction {
     gaps: BTreeMap<Place, u32>,
     /// The further lines of the commands that lose an argument.
     continuations: BTreeMap<Place, u32>,
+    /// The Service that the variable on each line calls. Masking hides such a value unless it is plainly an address.
+    calls: BTreeMap<Place, String>,
     commands: Commands,
     /// The commands that lose an argument, with what is left of them.
     changed_commands: BTreeMap<String, String>,
@@ -73,6 +77,7 @@ impl Reduction {
         for cluster in report.states() {
             reduction.learn_public(cluster);
             reduction.learn_private(cluster);
+            reduction.learn_calls(cluster);
         }
         for (cluster, _) in report.clusters() {
             reduction.learn_responses(cluster);
@@ -143,6 +148,11 @@ impl Reduction {
         {
             return line.into();
         }
+        if let Some(address) = self.calls.get(&place)
+            && key_and_value(text.trim_start_matches([' ', '-'])) == ("value", MASK)
+        {
+            return text.replace(MASK, address).into();
+        }
         if is_in(&self.responses, place) {
             return RESPONSE.into();
         }
@@ -177,6 +187,19 @@ impl Reduction {
         }
         edits.retain(|(range, _)| !self.public.contains(part(text, range.clone())));
         edits
+    }
+
+    fn learn_calls(&mut self, cluster: &Cluster) {
+        for call in cluster.graph.links().iter().filter(|link| link.relation == Relation::Calls && link.state == State::Resolved) {
+            let mut address = call.wanted.name.clone();
+            if let Some(namespace) = call.wanted.namespace.as_ref().filter(|_| call.wanted.namespace != call.from.namespace) {
+                address = format!("{address}.{namespace}");
+            }
+            if let Some(port) = call.port.as_ref().and_then(|port| port.text()?.parse::<u16>().ok()) {
+                address = format!("{address}:{port}");
+            }
+            self.calls.insert(self.place(call.field.span), address);
+        }
     }
 
     fn learn_commands(&mut self, report: &Report) {

@@ -1,8 +1,7 @@
 //! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
 use porthole::base::i18n::Phrase;
-use porthole::internal::Contents;
-use porthole::internal::{Poster, scene_for_file};
+use porthole::internal::{Contents, Poster, Redacted, scene_for_file};
 use porthole::layout::request::LayoutRequest;
 use porthole::text;
 
@@ -35,7 +34,8 @@ pub const DRAW: Command = Command {
 fn draw(options: &Options) -> Result<u8, Phrase> {
     let (session, report) = analyzed(&options.paths(0)?, options)?;
     let outgoing = share::outgoing(&session, &report, &Contents::default())?;
-    let (code, report) = (exit_code(&report, None), outgoing.report());
+    let whole = (!outgoing.has_arrows_of(&report)).then(|| Redacted::new(&session, &report));
+    let (code, report) = (exit_code(&report, None), whole.as_ref().map_or(outgoing.report(), Redacted::report));
     let scene = scene_for_file(report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
     let time = report.cluster.now.as_ref().map(|it| it.value.utc());
     let poster = Poster::new(scene, &report.diagnosis, Some(0), report.cluster.name.as_deref(), time.as_deref(), options.lang);
