@@ -95,7 +95,7 @@ test('a link for a large cluster carries only its incidents', async (t) => {
   assert.ok(address.length <= 8000, `${address.length} characters`);
   const { page: there } = await openPage(t, { url: address });
   await there.getByText('Shared excerpt').click();
-  await there.getByText(/This is an excerpt: [\d,]+ of 8,?001 lines/).waitFor();
+  await there.getByText(/The sender's text has [\d,]+ lines, 8,?000 pods and 500 nodes/).waitFor();
   await titleBecomes(there, title);
   assert.deepEqual(await fault(there), await fault(page));
   await there.keyboard.press('Escape');
