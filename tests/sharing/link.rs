@@ -57,6 +57,18 @@ fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
     findings.chain(report.diagnosis.incidents.iter().map(|it| without_context(&format!("{it:?}")))).collect()
 }
 
+fn evidence_lines(session: &Session, report: &Report) -> Vec<String> {
+    let redacted = porthole::internal::Redacted::new(session, report);
+    let evidence = redacted.report().diagnosis.findings.iter().flat_map(|finding| finding.evidence.iter());
+    evidence.map(|line| plain(&redacted.line_text(line.span).2)).collect()
+}
+
+/// A share cuts a known message to the matched words. It may add a level and a time, so half of the words are enough.
+fn is_shortened(sent: &str, received: &str) -> bool {
+    let words: Vec<&str> = received.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
+    2 * words.iter().filter(|word| sent.contains(**word)).count() >= words.len()
+}
+
 pub fn opened(shared: &Outgoing) -> (Session, Report) {
     share::opened(shared.payload())
 }
@@ -102,9 +114,14 @@ fn a_link_gives_the_same_report() {
         if size(&further) > size(&shared) || describe(&last, &after_two, false) != describe(&again, &same, false) {
             changes.lock().unwrap().push(&inputs[0].0);
         }
+        let (before, mut after) = (describe(&session, &report, false), describe(&again, &same, false));
         // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
-        let quoted = !name.ends_with("mangled");
-        let (before, after) = (describe(&session, &report, quoted), describe(&again, &same, quoted));
+        if !name.ends_with("mangled") {
+            let (sent, received) = (evidence_lines(&session, &report), evidence_lines(&again, &same));
+            if sent.len() != received.len() || sent.iter().zip(&received).any(|(sent, received)| !is_shortened(sent, received)) {
+                after.push(format!("{received:?} instead of {sent:?}"));
+            }
+        }
         if before != after {
             let only = |these: &[String], those: &[String], sign| {
                 these.iter().filter(|it| !those.contains(it)).fold(String::new(), |diff, it| format!("{diff}    {sign} {it}\n"))
