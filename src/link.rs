@@ -1,4 +1,4 @@
-//! Makes what is shared: the facts of a report, and the quotes that its answer needs. Start reading at [`outgoing`].
+//! Makes what is shared: the facts of a report, and the quotes that its answer needs. Start reading at `outgoing.rs`.
 //!
 //! A link carries text, not the model, and is parsed like any other paste, so model changes cannot break old links.
 

@@ -1,13 +1,11 @@
 //! [`Report`] → [`Block`]s in one language: incidents, then notes, then what was read and what it does not cover. Decides order and length,
 //! but not formatting.
 
-#[cfg(feature = "internal")]
 pub(crate) mod assistant;
 mod background;
 #[cfg(feature = "internal")]
 pub(crate) mod headlines;
 mod next;
-#[cfg(feature = "internal")]
 pub(crate) mod object;
 mod past;
 mod short_incident;
