@@ -10,8 +10,9 @@ program=${1:?name the program that make program has built, or use --full}
 cd "$(dirname "$0")/.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-CARGO_TARGET_DIR=$(mkdir -p "${CARGO_TARGET_DIR:-target}" && cd "${CARGO_TARGET_DIR:-target}" && pwd)
-export CARGO_TARGET_DIR
+# The compiled dependencies are shared with the other builds, but a stub must not replace their program.
+CARGO_BUILD_BUILD_DIR=$(mkdir -p "${CARGO_TARGET_DIR:-target}" && cd "${CARGO_TARGET_DIR:-target}" && pwd)
+export CARGO_BUILD_BUILD_DIR CARGO_TARGET_DIR=$work/target
 
 fail() { printf 'installable: %s\n' "$*" >&2; exit 1; }
 
@@ -35,7 +36,7 @@ check_sources() { # rule
   # shellcheck disable=SC2162 # a backslash escapes a space in a path
   read -a paths <"$1"
   for path in "${paths[@]:1}"; do
-    case $path in "$CARGO_TARGET_DIR"/*) continue ;; esac
+    case $path in "$CARGO_BUILD_BUILD_DIR"/*) continue ;; esac
     path=${path#"$root"/}
     [ -e "$work/package/$path" ] || fail "not in the package: $path"
     count=$((count + 1))
