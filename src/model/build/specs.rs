@@ -179,8 +179,9 @@ impl Specs {
             let of_row = || if let Observation::Other(other) = what { Some(row::spec(other)) } else { None };
             let Some(mut newer) = own.or_else(of_row) else { continue };
             if newer.form == Form::Manifest {
-                // A second manifest of the same object may be a patch for the first.
-                newer.is_partial |= !manifests.is_empty();
+                // A second manifest of the same object may be a patch for the first, unless it repeats all of that.
+                newer.is_partial |=
+                    kept.as_ref().is_some_and(|older| older.is_partial || !agreement::is_repeated(&older.root, &newer.root));
                 manifests.push(newer.span);
             }
             if kept.as_ref().is_some_and(|older| agreement::still_holds(older, &newer)) {

@@ -80,8 +80,7 @@ fn an_output_that_the_recipient_adds_ends_no_incident_that_stays_open_for_the_se
         session.add("outputs.txt", text.as_bytes().to_vec());
         let report = session.analyze();
         // The recipient looks again, and sees all that the share has left out of that output.
-        // A second manifest that differs from the first is read as a patch, so only the outputs of commands count.
-        let more = Some(*index.get(&outputs(text))).filter(|more| more.starts_with("$ "))?;
+        let more = *index.get(&outputs(text));
         let sent = open_after("outputs.txt", text.into(), more);
         let received = open_after(NAME, share::file(&session, &report).payload().file(), more);
         sent.iter().find(|incident| !received.contains(incident)).map(|lost| format!("{lost} is not in {received:?}"))

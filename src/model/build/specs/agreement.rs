@@ -14,6 +14,21 @@ pub(super) fn still_holds(older: &Spec, newer: &Spec) -> bool {
     has_less_detail && !older.root.get("spec").zip(newer.root.get("spec")).is_some_and(|(old, new)| contradict(old, new, false))
 }
 
+/// Whether the newer node has every field and item of the older one. A mask stands for any value.
+pub(super) fn is_repeated(older: &Node, newer: &Node) -> bool {
+    match (&older.content, &newer.content) {
+        (Content::Map(fields), Content::Map(_)) => {
+            fields.iter().all(|field| newer.get(&field.key).is_some_and(|its| is_repeated(field, its)))
+        }
+        (Content::List(items), Content::List(others)) => {
+            let mut rest = others.iter();
+            items.iter().all(|item| rest.any(|its| is_repeated(item, its)))
+        }
+        _ if !older.children().is_empty() => false,
+        _ => older.text().is_none_or(|own| own.contains(MASK) || newer.text().is_some_and(|its| its == own || its.contains(MASK))),
+    }
+}
+
 fn contradict(one: &Node, other: &Node, is_verbatim: bool) -> bool {
     let is_verbatim = is_verbatim || VERBATIM.contains(&one.key.as_str());
     match (&one.content, &other.content) {
