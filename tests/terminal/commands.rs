@@ -6,6 +6,9 @@ use serde_json::Value;
 
 use crate::support::fixture::Cases;
 use crate::support::program::{fed, json, out, root, run, scratch, seed};
+use crate::support::share;
+use porthole::ui::worker::protocol::AnalysisOptions;
+use porthole::ui::worker::sharing::Sharing;
 
 #[test]
 fn help_and_version_are_printed() {
@@ -129,6 +132,19 @@ fn a_link_can_be_reviewed_and_masked() {
     }
     let unused = stderr(&run(&["diagnose", "--mask", "leakcorp", "--mask", "absent", &path]));
     assert!(unused.contains("--mask value 2 was not found") && !unused.contains("absent"), "{unused}");
+}
+
+#[test]
+fn a_shared_comparison_opens_as_a_comparison() {
+    let list = |row: &str| format!("$ kubectl get pods -n quay\nNAME     READY   STATUS             RESTARTS   AGE\ndock-0   {row}\n");
+    let mut worker = share::worker(&list("1/1     Running            0          5m"));
+    worker.aside();
+    worker.add("later", Box::new(list("0/1     CrashLoopBackOff   7          25m").into_bytes()));
+    worker.analyze(AnalysisOptions::default());
+    let link = format!("#d={}", share::review(&worker, &Sharing::default()).link.unwrap());
+    let output = run(&["open", "--lang", "en", "--fail-on", "critical", &link]);
+    assert_eq!(output.status.code(), Some(3));
+    assert!(out(&output).contains("second output") && out(&output).contains("dock-0 is crash-looping"), "{}", out(&output));
 }
 
 #[test]

@@ -83,22 +83,33 @@ fn diff(options: &Options) -> Result<u8, Phrase> {
     warn_of_unused_masks(&masked_in_first.iter().zip(masked_in_second).map(|(a, b)| a + b).collect::<Vec<_>>(), lang);
     warn_of_stops(&first, lang);
     warn_of_stops(&second, lang);
-    let own = compare(&first, &second, false);
+    let (before, after) = (before.to_string_lossy(), after.to_string_lossy());
+    print_comparison([(&one, &first), (&other, &second)], [&before, &after], false, options)
+}
+
+/// Prints the changes between two sides, and returns the exit code. `is_turned` says that a user has reversed their order.
+pub fn print_comparison(
+    sides: [(&Session, &Report); 2],
+    [before, after]: [&str; 2],
+    is_turned: bool,
+    options: &Options,
+) -> Result<u8, Phrase> {
+    let ([(one, first), (other, second)], lang) = (sides, options.lang);
+    let own = compare(first, second, is_turned);
     let shared = share::is_for_others(options).then(|| {
-        let [one, other] = shared_sides([(&one, &first), (&other, &second)], &Contents::default(), false);
+        let [one, other] = shared_sides(sides, &Contents::default(), is_turned);
         [one.clone(), other.after(&one)]
     });
-    let of_shared = shared.as_ref().map(|[one, other]| compare(one.report(), other.report(), false));
+    let of_shared = shared.as_ref().map(|[one, other]| compare(one.report(), other.report(), is_turned));
     let comparison = of_shared.as_ref().unwrap_or(&own);
     let quote = |span: Span| {
         let is_first = |report: &Report| (span.source.0 as usize) < report.sources.len();
         Line::from(match &shared {
             Some([one, other]) => if is_first(one.report()) { one } else { other }.line_text(span),
-            None => if is_first(&first) { &one } else { &other }.line_text(span),
+            None => if is_first(first) { one } else { other }.line_text(span),
         })
     };
-    let (before, after) = (before.to_string_lossy(), after.to_string_lossy());
-    let (before, after) = (options.masks.apply(&before), options.masks.apply(&after));
+    let (before, after) = (options.masks.apply(before), options.masks.apply(after));
     let names = if comparison.swapped { (&*after, &*before) } else { (&*before, &*after) };
     match options.format {
         Format::Json => print_json(&compared_json(comparison, names, lang, &quote)),

@@ -4,18 +4,23 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use porthole::base::i18n::Phrase;
+use porthole::diagnose::dismissal::Dismissal;
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;
 use porthole::ingest::link_format::wrapped::{file_of_link, is_parcel};
+use porthole::internal::second_side;
 use porthole::internal::{Cover, SHARED_HEAD_LEN, find_link, find_shared, may_be_shared};
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
+use porthole::session::Session;
 use porthole::teach::drill::parcel::is_drill;
 use porthole::{phrase, text};
 
 use super::diagnose::DIAGNOSE;
+use super::diff::print_comparison;
 use super::drill::{play, shared_drill};
 use super::{Command, Operands};
+use crate::analysis::analyze_masked;
 use crate::analysis::{empty_session, session_of};
 use crate::inputs::{self, Input};
 use crate::options::{Format, Options};
@@ -103,13 +108,27 @@ pub fn open_payload(payload: &str, options: &Options) -> Result<u8, Phrase> {
     if starts_drill(payload, options) {
         return play(shared_drill(payload, options)?, None, options.lang);
     }
+    let (mut session, shared, dismissals) = opened(payload, options)?;
+    let options = &Options { dismissals, note: Cover::read(&shared.notes).note, ..options.clone() };
+    let Some((second_payload, is_turned)) = second_side(&shared) else { return print_report(session, options) };
+    session.dismiss(options.dismissals.clone());
+    let first = analyze_masked(&mut session, options);
+    let (mut other, ..) = opened(second_payload, options)?;
+    other.number_from(u32::try_from(first.sources.len()).unwrap_or(u32::MAX));
+    other.dismiss(options.dismissals.clone());
+    let second = analyze_masked(&mut other, options);
+    let names = [text!("first output", "第一份输出"), text!("second output", "第二份输出")].map(|name| name.get(options.lang));
+    print_comparison([(&session, &first), (&other, &second)], names, is_turned, options)
+}
+
+/// The session of a payload, its content, and its dismissals with the user's own.
+fn opened(payload: &str, options: &Options) -> Result<(Session, Payload, Vec<Dismissal>), Phrase> {
     let shared = Payload::of_link(payload).map_err(Flaw::phrase)?;
     let notes = Notes::read(&shared.notes, NAME);
     let mut session = empty_session(options);
     session.add(NAME, file_of_link(payload));
     session.correct(notes.corrections);
-    let dismissals = notes.dismissals.into_iter().chain(options.dismissals.clone()).collect();
-    print_report(session, &Options { dismissals, note: Cover::read(&shared.notes).note, ..options.clone() })
+    Ok((session, shared, notes.dismissals.into_iter().chain(options.dismissals.clone()).collect()))
 }
 
 fn missing(options: &Options) -> Phrase {
