@@ -30,7 +30,7 @@ pub mod masker;
 pub mod masks;
 pub(crate) mod personal;
 mod program;
-mod random;
+pub(crate) mod random;
 pub mod scan;
 mod secret_data;
 mod shapes;

@@ -148,6 +148,7 @@ impl<'a> Writer<'a> {
         let Some(block) = self.block(number) else { return };
         if self.text.open.is_none_or(|it| !std::ptr::eq(it, block)) {
             self.text.begin(block, self.kept.host(source, number), self.kept.begins_output(source, number));
+            self.text.needless = Needless::new(self.kept.has_predecessors);
             let name = self.name();
             let blank = self.text.apart && !self.text.written.is_empty();
             self.excerpt.moved.push(((source, number), (name, self.text.lines + 1 + u32::from(blank))));
@@ -250,7 +251,6 @@ impl<'a> Text<'a> {
         self.command = command;
         self.host = host.map(str::to_owned);
         self.open = Some(block);
-        self.needless = Needless::default();
         self.spread = Spread::default();
     }
 

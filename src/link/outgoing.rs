@@ -55,7 +55,7 @@ impl Outgoing {
     /// `session` and `report` have the user's masks already.
     pub fn new(session: &Session, report: &Report, contents: &Contents) -> Self {
         let outgoing = Self::keeping(session, report, contents, &|_| Vec::new());
-        Self { may_be_shortened: matches!(contents.scope, Scope::Needed | Scope::Incidents), ..outgoing }
+        Self { may_be_shortened: matches!(contents.scope, Scope::Needed | Scope::Incidents(_)), ..outgoing }
     }
 
     /// Like [`Self::new`], if the recipient's report must also give the same `sentences`, such as the questions of homework.
@@ -83,9 +83,14 @@ impl Outgoing {
         let redacted = Redacted::new(session, report);
         let sender = redacted.report();
         let own_sentences = sentences(sender);
-        let is_faithful = |excerpt: &Report| tells_story(excerpt, sender, None) && sentences(excerpt) == own_sentences;
-        let whole = faithful_excerpt(&redacted, &notes, choice, &is_faithful);
         let incidents = contents.incidents(&sender.diagnosis);
+        let of_several = incidents.as_deref().filter(|_| sender.diagnosis.incidents.len() > 1);
+        // Masks can make two equal values differ in `sender`, and leave them equal in the text.
+        let has_story = |excerpt: &Report, incidents: Option<&[usize]>| {
+            tells_story(excerpt, sender, incidents) || tells_story(excerpt, report, incidents)
+        };
+        let is_faithful = |excerpt: &Report| has_story(excerpt, of_several) && sentences(excerpt) == own_sentences;
+        let whole = faithful_excerpt(&redacted, &notes, choice, &is_faithful);
         let is_small = || sender.diagnosis.incidents.len() <= 1 && contents.namespace.is_none() && fits_chat(&whole.payload);
         let part = incidents.as_deref().and_then(|incidents| {
             let totals = (!is_small()).then_some(totals);
@@ -100,7 +105,7 @@ impl Outgoing {
         let own = &report.diagnosis.incidents;
         let mut headlines = draft.report.diagnosis.incidents.iter().map(|incident| &incident.headline);
         let reduced_headline = headlines.find(|headline| own.iter().all(|incident| incident.headline != **headline)).cloned();
-        let differs = !tells_story(&draft.report, sender, shared.as_deref()) || sentences(&draft.report) != own_sentences;
+        let differs = !has_story(&draft.report, shared.as_deref()) || sentences(&draft.report) != own_sentences;
         Self { quotes: review::quotes_of(&draft), differs, reduced_headline, ..outgoing(draft) }
     }
 

@@ -22,6 +22,8 @@ use crate::report::Report;
 
 /// How many lines one refinement may analyse in all.
 const MAX_REFINED_LINES: usize = 400_000;
+/// A refinement first tries one of this many parts at once.
+const FIRST_SHARE: usize = 8;
 
 /// Lines, numbered from 0 through all texts of a payload.
 pub(super) type Lines = Range<usize>;
@@ -78,6 +80,10 @@ impl<'a> Selection<'a> {
         !self.edits.has_dropped(lines)
     }
 
+    fn kept_lines(&self) -> usize {
+        self.edits.kept_lines()
+    }
+
     pub(super) fn is_cited(&self, lines: &Lines) -> bool {
         self.cited.range(lines.clone()).next().is_some()
     }
@@ -127,14 +133,17 @@ impl<'a> Selection<'a> {
             parts.entry(part_of(&edit.lines)).or_default().push(edit);
         }
         let parts: Vec<Vec<Edit>> = parts.into_values().collect();
-        let (mut untried, mut made_in_a_row) = (parts.as_slice(), 0);
-        for _ in 0..MAX_REFINED_LINES / self.edits.kept_lines().max(1) {
-            if untried.is_empty() {
-                return;
-            }
-            let (tried, rest) = untried.split_at((made_in_a_row / 2).clamp(1, untried.len()));
+        let (mut untried, mut size, mut made_in_a_row, mut analysed) = (parts.as_slice(), parts.len() / FIRST_SHARE, 0, 0);
+        while !untried.is_empty() && analysed < MAX_REFINED_LINES {
+            analysed += self.kept_lines().max(1);
+            let (tried, rest) = untried.split_at(size.clamp(1, untried.len()));
             let is_made = self.try_edits(tried.iter().flatten());
-            made_in_a_row = if is_made { made_in_a_row + tried.len() } else { 0 };
+            made_in_a_row = if is_made { made_in_a_row + 1 } else { 0 };
+            size = match made_in_a_row {
+                0 => tried.len() / 2,
+                1 => tried.len(),
+                _ => tried.len() * 2,
+            };
             if is_made || tried.len() == 1 {
                 untried = rest;
             }

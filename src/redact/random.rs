@@ -33,7 +33,7 @@ fn is_base64(value: &str) -> bool {
     value.len() >= 20 && capitals * 5 >= value.len() && is_mixed_case(value) && !value.contains('.') && is_shuffled(value)
 }
 
-fn is_uuid(value: &str) -> bool {
+pub(crate) fn is_uuid(value: &str) -> bool {
     value.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && value.bytes().all(|it| it == b'-' || it.is_ascii_hexdigit())
 }
 

@@ -28,7 +28,9 @@ pub fn payload(session: &Session, report: &Report, options: &Options, is_link: b
     } else {
         print_quotes(&outgoing.facts(), &outgoing.quotes, options.lang);
     }
-    for loss in losses(&outgoing, (link.is_some() || scope == Scope::Incidents).then(|| outgoing.lacks(&report.diagnosis)), options.lang) {
+    for loss in
+        losses(&outgoing, (link.is_some() || matches!(scope, Scope::Incidents(_))).then(|| outgoing.lacks(&report.diagnosis)), options.lang)
+    {
         notice(&loss, options.lang);
     }
     let incident = if let Scope::Incident(at) = scope { at } else { 0 };

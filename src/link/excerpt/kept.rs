@@ -25,6 +25,8 @@ pub struct Kept {
     progress: BTreeMap<(u32, u32), u32>,
     /// See [`prompt_hosts`].
     hosts: Vec<((u32, u32), Option<String>)>,
+    /// Whether some events are about an earlier object with the name of a present one.
+    pub has_predecessors: bool,
 }
 
 impl Kept {
@@ -72,6 +74,7 @@ impl Kept {
             }
         }
         Self {
+            has_predecessors: report.states().any(|state| !state.provenance.events_of_predecessors.is_empty()),
             cited: cited.into_iter().collect(),
             log_lines: log_lines.into_iter().collect(),
             progress: progress.into_iter().collect(),

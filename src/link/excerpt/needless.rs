@@ -28,7 +28,6 @@ const KEYS: &[&str] = &[
     "selfLink",
     "terminationMessagePath",
     "terminationMessagePolicy",
-    "uid",
 ];
 
 /// Filters the lines of one block.
@@ -36,9 +35,15 @@ const KEYS: &[&str] = &[
 pub struct Needless {
     /// The indentation of the key whose content is being left out.
     below: Option<usize>,
+    /// Whether the UIDs stay, because they tell an object from an earlier one with its name.
+    keeps_uids: bool,
 }
 
 impl Needless {
+    pub const fn new(keeps_uids: bool) -> Self {
+        Self { below: None, keeps_uids }
+    }
+
     /// Whether the next line is to be kept. A key that is cited keeps what is below it.
     pub fn keeps(&mut self, line: &str, is_cited: bool) -> bool {
         let text = scan::trim_start(line);
@@ -51,7 +56,10 @@ impl Needless {
             self.below = None;
         }
         let (key, value) = text.split_once(':').unwrap_or_default();
-        if !is_cited && (KEYS.contains(&key.trim_matches('"')) || key == "Type" && value.trim_start().starts_with("HostPath")) {
+        let key = key.trim_matches('"');
+        if !is_cited
+            && (KEYS.contains(&key) || key == "uid" && !self.keeps_uids || key == "Type" && value.trim_start().starts_with("HostPath"))
+        {
             self.below = Some(indent);
             return false;
         }

@@ -1,5 +1,6 @@
 //! What the sender chooses to share.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
@@ -11,15 +12,20 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Finding;
 use crate::link::draft::Place;
 use crate::link::excerpt::is_received;
+use crate::link::reduce::quotes::proof_spans;
 use crate::model::identity::WorkloadId;
 use crate::report::{BlockReport, Report};
 
 /// An assistant gets all of a paste that has no more lines.
 const MAX_PASTE_LINES: u64 = 200;
 /// The objects of a longer input do not fit into a link.
-const MAX_LINES_IN_LINK: u64 = 3_000;
+pub(in crate::link) const MAX_LINES_IN_LINK: u64 = 3_000;
 /// Each incident needs a few quotes and objects, so more than this do not fit into a link.
 pub(crate) const MAX_INCIDENTS: usize = 12;
+/// About as many as a person reads.
+pub(super) const MAX_QUOTES: usize = 30;
+/// A link has about this many quotes for each line that its findings cite.
+const QUOTES_PER_PROOF: usize = 2;
 /// The last lines of each failing workload's log, in a drill.
 const DRILL_LOG_LINES: u32 = 100;
 /// The last lines of each log that a reply adds.
@@ -34,8 +40,8 @@ pub enum Scope {
     Needed,
     /// What the incident with this index depends on. If none is open, index 0 is the earlier one that the headline is about.
     Incident(usize),
-    /// What the first open incidents depend on, as many as a link may hold.
-    Incidents,
+    /// What this many of the first open incidents depend on.
+    Incidents(usize),
     /// Like `Needed`, with the rest of a small paste, in which an assistant may see what no rule has.
     Assistant,
     /// Like `Needed`, with the logs of the failing workloads.
@@ -54,11 +60,29 @@ impl Scope {
             // The outputs after a repair would double its length.
             if diagnosis.leading_past_incident().is_some() { Self::Incident(0) } else { Self::Needed }
         } else if report.lines() > MAX_LINES_IN_LINK {
-            Self::Incidents
+            Self::Incidents(incidents_in_link(report))
         } else {
             Self::Needed
         }
     }
+}
+
+/// Estimates how many of the first incidents a link can hold. To search for the quotes of all would take many analyses of a long text.
+pub(super) fn incidents_in_link(report: &Report) -> usize {
+    let diagnosis = &report.diagnosis;
+    let is_in_table = |line: &Span| {
+        let blocks = report.sources.get(line.source.0 as usize).map_or(&[][..], |source| &source.blocks);
+        blocks.get(blocks.partition_point(|block| block.lines.1 < line.line)).is_some_and(|block| block.format == "table")
+    };
+    let mut proofs = BTreeSet::new();
+    for (count, incident) in diagnosis.incidents.iter().enumerate() {
+        let findings = incident.findings().filter_map(|at| diagnosis.findings.get(at));
+        proofs.extend(findings.flat_map(proof_spans).filter(|line| !is_in_table(line)));
+        if count == MAX_INCIDENTS || proofs.len() * QUOTES_PER_PROOF > MAX_QUOTES {
+            return count.max(1);
+        }
+    }
+    diagnosis.incidents.len()
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,7 +112,7 @@ impl Contents {
         match (self.scope, self.namespace.as_deref()) {
             (Scope::Incident(at), _) => Some(vec![at]),
             (_, Some(namespace)) => Some(all.filter(|(_, incident)| diagnosis.concerns(incident, namespace)).map(|(at, _)| at).collect()),
-            (Scope::Incidents, None) => Some(all.map(|(at, _)| at).take(MAX_INCIDENTS).collect()),
+            (Scope::Incidents(count), None) => Some(all.map(|(at, _)| at).take(count).collect()),
             _ => None,
         }
     }
@@ -96,7 +120,7 @@ impl Contents {
     /// The lines to share beside those that the answer needs, sorted and without overlaps. `first` is the number of the first source.
     pub(super) fn wanted_lines(&self, report: &Report, first: u32) -> Vec<RangeInclusive<Place>> {
         let mut all = Vec::new();
-        let is_whole = self.namespace.is_none() && !matches!(self.scope, Scope::Incident(_) | Scope::Incidents);
+        let is_whole = self.namespace.is_none() && !matches!(self.scope, Scope::Incident(_) | Scope::Incidents(_));
         let is_reply = is_whole && report.sources.iter().any(is_received);
         let has_paste = self.has_paste(report);
         for (source, index) in report.sources.iter().zip(0..) {

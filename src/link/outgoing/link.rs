@@ -9,7 +9,7 @@ use crate::link::draft::Draft;
 use crate::link::excerpt::plain::has_detailed_pods;
 use crate::link::excerpt::{Choice, Extent};
 use crate::link::notes::Notes;
-use crate::link::outgoing::contents::MAX_INCIDENTS;
+use crate::link::outgoing::contents::{MAX_QUOTES, incidents_in_link};
 use crate::link::outgoing::review::quotes_of;
 use crate::link::outgoing::{Outgoing, tells_story};
 use crate::link::redacted::Redacted;
@@ -18,9 +18,6 @@ use crate::link::reduce::quotes::Wanted;
 use crate::link::{COMFORTABLE, MOST};
 use crate::phrase;
 use crate::report::excerpt::Totals;
-
-/// About as many as a person reads.
-const MAX_QUOTES: usize = 30;
 
 impl Outgoing {
     /// What a link holds, if not all of this. With too many characters or quotes, it holds only incidents, and then fewer of them.
@@ -35,7 +32,7 @@ impl Outgoing {
             return None;
         }
         let mut best = if is_excerpt { None } else { self.with_pod_rows().map(|rows| self.with_draft(rows)) };
-        let mut count = self.report().diagnosis.incidents.len().min(MAX_INCIDENTS) / if is_excerpt { 2 } else { 1 };
+        let mut count = if is_excerpt { self.report().diagnosis.incidents.len() / 2 } else { incidents_in_link(self.report()) };
         while count > 0 && !best.as_ref().is_some_and(|best| suits(best, max_len)) {
             let incidents: Vec<usize> = (0..count).collect();
             let subject = Subject { report: self.report(), incidents: &incidents, namespace: None, totals: Some(self.totals) };

@@ -7,6 +7,7 @@ use crate::link::facts::{FieldType, field_type, is_annotation, is_mask, is_numbe
 use crate::link::quotes::{Found, Occurrence, QuoteKind};
 use crate::link::reduce::fields::{key_and_value, unquoted};
 use crate::link::reduce::{Edit, Lines};
+use crate::redact::random::is_uuid;
 
 /// What the lines below a key hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,6 +129,7 @@ impl<'a> Reader<'a, '_> {
             _ if place == Place::Named && is_empty => Place::Fields,
             "value" if is_of_taint() => Place::Words,
             "value" => return self.read_setting(entry, self.name),
+            "uid" if is_uuid(value) => return entry.at + 1,
             "message" | "note" => return self.read_message(entry),
             "labels" => Place::Labels,
             "annotations" => Place::Annotations,

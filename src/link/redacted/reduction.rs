@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use crate::base::pod_status::PodState;
 use crate::base::span::{Seen, Span};
+use crate::diagnose::read::standing::noise::MIN_ERRORS;
 use crate::ingest::prompt::prompted;
 use crate::link::draft::Place;
 use crate::link::redacted::commands::{Commands, possible_names};
@@ -26,8 +27,6 @@ use crate::report::Report;
 const RESPONSE: &str = "(response omitted)";
 /// The events in which the kubelet repeats a container's command, or its output.
 const QUOTING_EVENTS: [&str; 3] = ["Unhealthy", "FailedPostStartHook", "FailedPreStopHook"];
-/// No answer names a route that has failed less often.
-const MIN_FAILURES: usize = 3;
 
 #[derive(Default)]
 pub(super) struct Reduction {
@@ -311,7 +310,7 @@ impl Reduction {
 /// The routes that keep failing or have become slow. An answer may name them.
 fn faulty_routes(cluster: &Cluster) -> impl Iterator<Item = String> {
     let is_faulty =
-        |flow: &&Flow| flow.requests.iter().filter(|request| request.has_failed()).count() >= MIN_FAILURES || flow.slowdown().is_some();
+        |flow: &&Flow| flow.requests.iter().filter(|request| request.has_failed()).count() >= MIN_ERRORS || flow.slowdown().is_some();
     let flows = cluster.states().flat_map(|state| &state.provenance.traffic).flat_map(|log| log.flows.values());
     flows.filter(is_faulty).filter_map(|flow| flow.route.as_deref().map(str::to_owned))
 }

@@ -150,7 +150,7 @@ impl Requests {
         let mut keeps_words = self.faulty_routes.contains(&Request { path: target, ..Request::default() }.route());
         let (mut shared, mut before) = (Vec::new(), "");
         for (place, segment) in segments.enumerate() {
-            let is_start = (1..first_word).contains(&place) || place == first_word && is_plain_word(segment);
+            let is_start = (1..first_word).contains(&place) || place == first_word && is_plain_word(segment.trim_start_matches('_'));
             if place >= first_word && !is_start {
                 keeps_words &= if is_id(segment) { place > first_word } else { is_route_word(segment) && !PEOPLE.contains(&before) };
             }
@@ -174,9 +174,12 @@ fn is_api_prefix(segment: &str) -> bool {
     segment == "api" || matches!(segment.as_bytes(), [b'v', b'0'..=b'9', ..]) && !is_id(segment)
 }
 
-/// `checkout`, `price-list` or `getCart`.
+/// `checkout`, `price-list`, `getCart`, `_search` or `v3`.
 fn is_route_word(segment: &str) -> bool {
-    segment.starts_with(|c: char| c.is_ascii_lowercase()) && segment.split(['-', '_']).all(|word| is_plain_word(&word.to_ascii_lowercase()))
+    let segment = segment.trim_start_matches('_');
+    is_api_prefix(segment)
+        || segment.starts_with(|c: char| c.is_ascii_lowercase())
+            && segment.split(['-', '_']).all(|word| is_plain_word(&word.to_ascii_lowercase()))
 }
 
 /// It may end in one digit, as `oauth2` does.
@@ -210,6 +213,18 @@ mod tests {
         let text = r#"{"level":"error","msg":"handled request","method":"POST","uri":"/cart/ann","status":404,"duration":"7ms"}"#;
         let expected = "level=ERROR method=POST path=/cart/~1 status=404 duration=7ms";
         assert_eq!(Requests::default().reduced(text, &BTreeSet::new()), Some((expected.to_owned(), "handled request".to_owned())));
+    }
+
+    #[test]
+    fn a_faulty_route_keeps_its_words_up_to_a_name() {
+        for (route, expected) in [
+            ("/_matrix/media/v3/upload", "/_matrix/media/v3/upload"),
+            ("/orders/_search", "/orders/_search"),
+            ("/api/users/ann/cart", "/api/users/~1/~2"),
+        ] {
+            let faulty_routes = [Request { path: route, ..Request::default() }.route()].into();
+            assert_eq!(Requests { faulty_routes, ..Requests::default() }.route(route), expected);
+        }
     }
 
     #[test]

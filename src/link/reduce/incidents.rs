@@ -7,6 +7,7 @@ use crate::base::strings::{without_generated, without_ordinal};
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::draft::Draft;
+use crate::link::outgoing::contents::MAX_LINES_IN_LINK;
 use crate::link::reduce::answer::Shared;
 use crate::link::reduce::fields::Field;
 use crate::link::reduce::objects::Objects;
@@ -61,6 +62,10 @@ pub(in crate::link) fn reduce_to(subject: &Subject<'_>, whole: &Draft, wanted: &
     let shortest = reduced(subject, withheld.as_ref().unwrap_or(whole), wanted, |selection, objects| {
         selection.marks.is_compact = true;
         selection.widen(objects.steps(selection));
+        // One needed object has brought its whole step along, and would make every later analysis slow.
+        if subject.namespace.is_none() && selection.kept_lines() as u64 > MAX_LINES_IN_LINK {
+            remove_single_objects(selection, objects);
+        }
         remove_needless(selection, wanted);
         if subject.namespace.is_none() {
             remove_fields(selection, objects);
@@ -108,9 +113,8 @@ fn remove_fields(selection: &mut Selection<'_>, objects: &Objects<'_>) {
             return;
         }
     }
-    let (cluster, text) = (&selection.outline.report.cluster, &selection.outline.lines);
-    selection
-        .refine(objects.uncounted_steps(selection).into_values().flatten(), |lines| objects.owner_near(lines).map(|id| group(cluster, id)));
+    remove_single_objects(selection, objects);
+    let text = &selection.outline.lines;
     if !could_fit(selection, objects, COMFORTABLE) {
         return;
     }
@@ -121,6 +125,13 @@ fn remove_fields(selection: &mut Selection<'_>, objects: &Objects<'_>) {
         let kind_and_key = |lines: &Lines| (objects.owner_near(lines).map(|id| &id.kind), Field::leaf(lines.clone()).key(text));
         selection.refine(details::steps(selection, objects, cut).into_values().flatten(), kind_and_key);
     }
+}
+
+/// Leaves out the further objects that the answer does not need, by workload and kind.
+fn remove_single_objects(selection: &mut Selection<'_>, objects: &Objects<'_>) {
+    let cluster = &selection.outline.report.cluster;
+    let part_of = |lines: &Lines| objects.owner_near(lines).map(|id| (group(cluster, id), &id.kind));
+    selection.refine(objects.uncounted_steps(selection).into_values().flatten(), part_of);
 }
 
 /// Whether the link would have at most this length without any optional field. If not, the analyses that leave out fields cannot help.

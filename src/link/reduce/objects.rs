@@ -166,6 +166,8 @@ impl<'a> Objects<'a> {
         let needed = self.needed_by(&callers);
         let events: BTreeMap<usize, bool> =
             cluster.events.iter().filter_map(|event| Some((outline.line_of(event.span)?, event.kind == "Warning"))).collect();
+        let outdated: BTreeSet<usize> =
+            cluster.provenance.events_of_predecessors.iter().filter_map(|line| outline.line_of(*line)).collect();
         let quoted_lists = self.quoted_lists(selection);
         let mut drawn = BTreeSet::new();
         let mut steps = Steps::new();
@@ -196,7 +198,7 @@ impl<'a> Objects<'a> {
                 let is_warning =
                     events.range(item.lines.clone()).next().filter(|_| format != "describe").map(|(_, is_warning)| *is_warning);
                 let of_kind = match is_warning {
-                    Some(_) if self.is_deleted_pod(id) => Some(Step::Rest),
+                    Some(_) if self.is_deleted_pod(id) || outdated.range(item.lines.clone()).next().is_some() => Some(Step::Rest),
                     Some(true) => Some(Step::Warnings),
                     Some(false) => Some(Step::Events),
                     None if !drawn.insert(id) && format == "describe" => Some(Step::Descriptions),

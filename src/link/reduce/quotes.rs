@@ -211,7 +211,7 @@ fn cited_lines(report: &Report, outline: &Outline<'_>) -> BTreeSet<usize> {
     spans.into_iter().filter_map(|span| outline.line_of(span)).collect()
 }
 
-pub(super) fn proof_spans(finding: &Finding) -> impl Iterator<Item = Span> {
+pub(in crate::link) fn proof_spans(finding: &Finding) -> impl Iterator<Item = Span> {
     finding.evidence.iter().map(|line| line.span).chain(finding.edits().iter().map(|edit| edit.span))
 }
 

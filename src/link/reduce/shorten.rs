@@ -20,7 +20,11 @@ const MAX_WORDS: usize = 150;
 /// More kinds of line are not compared with each other.
 const MAX_KINDS: usize = 200;
 
-/// Cuts each known message to the words that its entry matches, the addresses that it calls, its request id and its names from code.
+/// Folders whose subfolders are named by programs, not by their users.
+const SYSTEM_FOLDERS: [&str; 8] = ["app", "dev", "etc", "opt", "run", "srv", "usr", "var"];
+
+/// Cuts each known message to the words that its entry matches, the addresses that it calls, the system folder of its file, its request id
+/// and its names from code.
 pub(super) fn to_matched_words(selection: &Selection<'_>, report: &Report, lines: &[usize]) -> Vec<Edit> {
     let mut facts: BTreeMap<u64, &LogFact> = BTreeMap::new();
     for fact in report.states().flat_map(|state| &state.logs).filter(|fact| !fact.signature.is_empty()) {
@@ -70,7 +74,20 @@ fn matched_words(message: &str, fact: Option<&LogFact>) -> Option<String> {
             *word = removed;
         }
     }
+    let folders: Vec<Option<String>> = message.split(' ').map(system_folder).collect();
+    for (word, folder) in words.iter_mut().zip(&folders) {
+        if let Some(folder) = folder.as_deref().filter(|_| *word == "…") {
+            *word = folder;
+        }
+    }
     Some(joined(&words))
+}
+
+/// `/var/uploads/…` for `'/var/uploads/letter.pdf'`.
+fn system_folder(word: &str) -> Option<String> {
+    let (top, rest) = word.trim_start_matches(['"', '\'']).strip_prefix('/')?.split_once('/')?;
+    let (folder, _) = rest.split_once('/')?;
+    (SYSTEM_FOLDERS.contains(&top) && folder.bytes().all(|c| c.is_ascii_lowercase())).then(|| format!("/{top}/{folder}/…"))
 }
 
 fn addresses(message: &str) -> Vec<Address<'_>> {

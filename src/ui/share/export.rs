@@ -136,7 +136,7 @@ pub(crate) fn copies_summary(app: &App, chosen: Option<Sharing>, name: &'static 
     Callback::from(move |_| {
         // The summary also names the other incidents.
         let has_few = app.state.beside.is_empty() && (1..=MAX_INCIDENTS).contains(&app.state.incident_count());
-        let usual = || sharing(&app.state, if has_few { Scope::Incidents } else { Scope::Needed });
+        let usual = || sharing(&app.state, if has_few { Scope::Incidents(MAX_INCIDENTS) } else { Scope::Needed });
         let (app, sharing) = (app.clone(), chosen.clone().unwrap_or_else(usual));
         spawn_local(async move {
             if let Ok(text) = app.services.client.shared_text(sharing, TextForm::Summary, app.lang()).await {

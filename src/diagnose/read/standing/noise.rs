@@ -23,7 +23,7 @@ const RARE: usize = 20;
 /// Rare routes that together have one in this many requests are an outage.
 const MANY: usize = 5;
 /// Fewer server errors on a route may be a coincidence.
-const MIN_ERRORS: usize = 3;
+pub(crate) const MIN_ERRORS: usize = 3;
 
 #[derive(Default)]
 pub(crate) struct Noise<'a> {
