@@ -25,6 +25,7 @@ pub(crate) mod literals;
 mod localised;
 pub(crate) mod mention;
 mod pattern;
+mod phase;
 pub(crate) mod probe;
 pub(crate) mod said;
 pub(crate) mod scheduler;

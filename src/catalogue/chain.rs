@@ -3,6 +3,7 @@
 use crate::catalogue::complaint::is_of_people;
 use crate::catalogue::doubt::{is_doubtful, is_ordinary};
 use crate::catalogue::fact::{Fact, Topic};
+use crate::catalogue::phase::Phase;
 use crate::catalogue::terms::{Term, named_in};
 use std::cmp::Reverse;
 
@@ -223,9 +224,11 @@ fn innermost<'a>(matches: impl Iterator<Item = &'a Match> + Clone) -> Option<&'a
 
 fn with_variant(meaning: Meaning, text: &str, context: Context<'_>) -> Meaning {
     let any = |list: &[String], test: &dyn Fn(&str) -> bool| list.is_empty() || list.iter().any(|it| test(it));
+    // The kubelet reports a failed pull or mount, but the failing call is not its own.
+    let program = || context.circumstances.program.filter(|_| Phase::of(&text.to_ascii_lowercase(), context.circumstances).is_none());
     let applies = |when: &When| {
         (when.speakers.is_empty() || context.speaker.is_some_and(|speaker| when.speakers.contains(&speaker)))
-            && any(&when.programs, &|prefix| context.circumstances.program.is_some_and(|program| program.starts_with(prefix)))
+            && any(&when.programs, &|prefix| program().is_some_and(|program| program.starts_with(prefix)))
             && any(&when.contains, &|words| contains_word(text, &words.to_lowercase()))
             && (when.facts.is_empty() || when.facts.iter().any(context.holds))
     };

@@ -11,6 +11,7 @@ use crate::catalogue::entry::{Entry, Harm};
 use crate::catalogue::level::Level;
 use crate::catalogue::localised::{errors_in, in_english, restore};
 use crate::catalogue::pattern::Matched;
+use crate::catalogue::phase::Phase;
 use crate::catalogue::schema::Tag;
 use crate::catalogue::slot_type::{API_ADDRESS, accepts};
 use crate::catalogue::syntax::{Pattern, folded};
@@ -168,6 +169,7 @@ impl<'a> Search<'a> {
         }
         let Matched { mut slots, literals } = pattern.read(&self.text, &self.lower)?;
         if self.is_negated(entry, pattern, &literals)
+            || Phase::of(&self.lower, circumstances).is_some_and(|phase| !phase.admits(entry))
             || entry.has_tag(Tag::ExactCase) && !entry.says.iter().any(|words| self.text.contains(words))
         {
             return None;

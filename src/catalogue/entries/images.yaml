@@ -278,7 +278,7 @@
     - 'failed to authorize: failed to fetch anonymous token'
     - 'unauthorized: authentication required'
     - 'no basic auth credentials'
-  unless: [azurecr.io, ghcr.io/token, .dkr.ecr., 'x509:', dial tcp, deadline exceeded, Client.Timeout, 'oci://', 'INSTALLATION FAILED', 'UPGRADE FAILED', TLS handshake timeout, connection reset by peer, ': EOF', 429 Too Many Requests, 500 Internal Server Error, 502 Bad Gateway, 503 Service Unavailable, 504 Gateway Time]
+  unless: [ghcr.io/token, 'x509:', dial tcp, deadline exceeded, Client.Timeout, 'oci://', 'INSTALLATION FAILED', 'UPGRADE FAILED', TLS handshake timeout, connection reset by peer, ': EOF', 429 Too Many Requests, 500 Internal Server Error, 502 Bad Gateway, 503 Service Unavailable, 504 Gateway Time]
   brief: [Registry login fails, 镜像仓库认证失败]
   en:
     title: 'registry authentication failed for {image|the image}'
@@ -329,7 +329,7 @@
     - 'unable to retrieve auth token: invalid username/password'
     - 'unauthorized: incorrect username or password'
     - 'unauthorized: HTTP Basic: Access denied'
-  unless: [pkg.dev, 'x509:', dial tcp, deadline exceeded, Client.Timeout, TLS handshake timeout, connection reset by peer, ': EOF', 429 Too Many Requests, 500 Internal Server Error, 502 Bad Gateway, 503 Service Unavailable, 504 Gateway Time]
+  unless: [pkg.dev/v2/token, 'x509:', dial tcp, deadline exceeded, Client.Timeout, TLS handshake timeout, connection reset by peer, ': EOF', 429 Too Many Requests, 500 Internal Server Error, 502 Bad Gateway, 503 Service Unavailable, 504 Gateway Time]
   brief: [Registry login fails, 镜像仓库认证失败]
   en:
     title: 'authentication to the registry failed for {image|the image}'
@@ -361,7 +361,7 @@
     - 'image "{image}": … does not have permission for manifest'
     - 'unexpected status from HEAD request to {url}: 403 Forbidden'
     - 'The client does not have permission for manifest'
-  unless: [ghcr.io/token, .dkr.ecr.]
+  unless: [ghcr.io/token]
   brief: [Registry denies access, 镜像仓库拒绝访问]
   en:
     title: 'access to {image|the image} is forbidden'
@@ -417,6 +417,7 @@
     - 'image "{image}": … .dkr.ecr.… 403 Forbidden'
     - '.dkr.ecr.… failed with status code … 403 Forbidden'
     - 'failed to resolve ref {image}: … .dkr.ecr.… 403 Forbidden'
+    - 'unexpected status from HEAD request to … .dkr.ecr.… 403 Forbidden'
     - '.dkr.ecr.… 403 Forbidden'
   brief: [Registry denies access, 镜像仓库拒绝访问]
   en:
@@ -492,6 +493,7 @@
   pull_failure: unauthorized
   patterns:
     - 'image "{image}": … .azurecr.io/oauth2/token… 401 Unauthorized'
+    - 'failed to fetch anonymous token: … .azurecr.io/oauth2/token… 401 Unauthorized'
     - '.azurecr.io/oauth2/token… 401 Unauthorized'
   brief: [Registry denies access, 镜像仓库拒绝访问]
   en:
