@@ -25,6 +25,11 @@ pub struct ObjectRef {
     pub name: String,
 }
 
+/// Whether a word of a command stands for a value that the user must fill in: `POD` or `<pod>`.
+pub(crate) fn is_placeholder(word: &str) -> bool {
+    word.starts_with('<') || (word.len() > 2 && word.chars().all(|letter| letter.is_ascii_uppercase() || letter == '_'))
+}
+
 impl ObjectRef {
     pub(crate) fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
         Self { kind: self.kind.clone(), name: rename(&self.name), namespace: self.namespace.as_deref().map(rename) }

@@ -59,7 +59,7 @@ pub struct Scope {
 }
 
 impl Scope {
-    /// The complete list that would show an object of `kind` in `namespace` (`None`: cluster-scoped), if there is one.
+    /// The complete list that would show an object of `kind` in `namespace` (`None`: cluster-scoped, or not named), if there is one.
     pub fn covering(&self, kind: &Kind, namespace: Option<&str>) -> Option<&Listing> {
         self.listings.iter().find(|listing| {
             listing.complete
@@ -67,6 +67,8 @@ impl Scope {
                 && match (&listing.reach, namespace) {
                     (Reach::All, _) => true,
                     (Reach::Namespace(have), Some(want)) => have == want,
+                    // Outputs without `-n` share a namespace, also if none of them names it.
+                    (Reach::Unknown, None) => listing.command_seen && kind.namespaced() == Some(true),
                     (Reach::Namespace(_) | Reach::Unknown, _) => false,
                 }
         })

@@ -15,8 +15,10 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Container, Pod};
 use crate::model::pod_in::pod_in;
+use crate::model::provenance::Origin;
 use crate::model::status::State;
 use crate::model::status::words::polarity;
+use crate::parse::cell::is_name;
 
 /// Where a message comes from. It decides which command would reveal more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -54,6 +56,13 @@ pub struct Statement<'a> {
 }
 
 impl Statement<'_> {
+    /// The namespace that it names, or else the one in the command that has printed it.
+    pub(crate) fn stated_namespace<'s>(&'s self, origin: Option<&'s Origin>) -> Option<&'s str> {
+        let quoted = ["in the namespace \"", "in namespace \""].iter().find_map(|words| self.text.split_once(words)?.1.split('"').next());
+        let command = origin.map(|origin| &origin.typed).filter(|typed| typed.is_kubectl() || typed.program == "helm");
+        quoted.or_else(|| command?.option("namespace")).filter(|name| is_name(name))
+    }
+
     /// Whether it is reported as a problem.
     pub fn is_loud(&self) -> bool {
         self.level >= Level::Warning

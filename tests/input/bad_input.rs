@@ -7,7 +7,8 @@ fn unusable_input_is_explained() {
     for (what, bytes, says) in [
         ("nothing", &b""[..], "input is empty"),
         ("blanks", b" \n\t\n", "input is empty"),
-        ("one line of prose", b"help, it is broken", "The only line was not recognised"),
+        ("one line of prose", b"hello, are you there?", "The only line was not recognised"),
+        ("a complaint", b"help, it is broken", "This describes a problem"),
         ("prose", b"help\nit is broken\n", "None of the 2 lines"),
         ("a picture", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0", "image (PNG)"),
         ("half an archive", b"\x1f\x8b\x08\0\0\0\0\0", "archive is truncated"),

@@ -7,6 +7,7 @@ mod folders;
 mod formats;
 mod logs;
 pub mod mangled;
+mod narrow_tables;
 mod recorded_outputs;
 mod robustness;
 mod table_columns;

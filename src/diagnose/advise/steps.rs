@@ -97,7 +97,12 @@ impl Advice<'_> {
     }
 
     fn filled(&self, command: &Template) -> Option<Suggestion> {
-        let run = filled(command.run, self.subject, self.value)?;
+        // A command for all namespaces searches for the object.
+        let is_needed =
+            !command.run.contains("{all}") && (self.subject.kind == Kind::Cluster || self.subject.kind.namespaced() != Some(false));
+        let stated = || self.message.statement.stated_namespace(self.message.origin).filter(|_| is_needed).map(str::to_owned);
+        let subject = ObjectRef { namespace: self.subject.namespace.clone().or_else(stated), ..self.subject.clone() };
+        let run = filled(command.run, &subject, self.value)?;
         let purpose = if command.en.is_empty() { purpose(&run) } else { Wording::of_templates([command.en, command.zh], &|_| None) };
         let place = if command.on_node { Place::Node((self.value)("node").unwrap_or_else(|| self.node())) } else { Place::Kubectl };
         Some(run.suggest_at(place, purpose))

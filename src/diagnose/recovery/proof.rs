@@ -169,10 +169,20 @@ impl<'a> NewerOutputs<'a> {
 
     fn absence(&self, id: &ObjectRef) -> TestResult {
         let would_show = |list: &Listing| list.complete && (self.has)(list.span) && list.reach.may_cover(id.namespace.as_deref());
-        match self.now.scope.last_list(&id.kind, would_show).filter(|_| is_shown(self.then, id)) {
+        match self.now.scope.last_list(&id.kind, would_show).filter(|_| is_shown(self.then, id) && !self.may_be_cut_off(id)) {
             Some(list) => TestResult::Gone(list.span),
             None => TestResult::Unproved(say!(lacks_object, kind = id.kind.name(), name = id.name)),
         }
+    }
+
+    /// Whether the newer list of pods, which is sorted by name, ends before this pod and also lacks a workload that was healthy.
+    fn may_be_cut_off(&self, id: &ObjectRef) -> bool {
+        let namespace = id.namespace.as_deref();
+        let Some(last) = self.now.pods_starting(namespace, "").last().filter(|last| id.kind == Kind::Pod && last.id.name < id.name) else {
+            return false;
+        };
+        let is_of_other = |pod: &Pod| [id, &last.id].iter().all(|own| !WorkloadId::of(own).has_pod(pod));
+        self.then.pods_starting(namespace, "").any(|pod| pod.id.name > last.id.name && pod.merely_runs() && is_of_other(pod))
     }
 
     pub(super) fn has_ready_pods(&self, id: &ObjectRef) -> TestResult {

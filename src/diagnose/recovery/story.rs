@@ -220,6 +220,8 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
     let Check { open, answered, .. } = reviewed.check.clone();
     let (next, answered_checks) = match state {
         State::Unconfirmed if open.is_empty() => (root.check().to_vec(), Vec::new()),
+        // The workload may come back, or the list may have been copied only in part.
+        State::Gone if runs_pods(&root.subject.kind) => (root.check().to_vec(), Vec::new()),
         _ if past.missing.is_empty() && reviewed.requests.iter().all(|(_, outcome)| !matches!(outcome, TestResult::Fails)) => {
             (Vec::new(), Vec::new())
         }

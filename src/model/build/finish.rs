@@ -71,12 +71,20 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut clusters = Vec::new();
     let input = Input { logs, series, duplicates, pastes, units: builder.units, cautions: builder.cautions };
     for (at, (name, seen)) in names.into_iter().zip(of_clusters).enumerate() {
-        let seen = sorted(seen, &parts);
+        let mut seen = sorted(seen, &parts);
         let chronology = Chronology::new(&seen, &parts, builder.successive, input.cautions.last_switch);
         let superseded = Superseded::find(at, &seen, &chronology, &stock.specs, &input.logs.texts);
         let turns = turns(&seen, &input.logs.texts, &stock.traffic, &stock.specs, &superseded, &chronology);
-        let earlier = turns.into_iter().map(|turn| input.state_before(turn, at, &seen, &chronology, stock.clone())).collect();
+        let (mut earlier, mut guessed) = (Vec::new(), BTreeSet::new());
+        for turn in turns {
+            let mut state = input.state_before(turn, at, &seen, &chronology, stock.clone());
+            subject::keep_guesses(&mut seen, &state.cluster);
+            guessed.extend(&state.cluster.provenance.guessed);
+            state.cluster.provenance.guessed.clone_from(&guessed);
+            earlier.push(state);
+        }
         let mut cluster = input.cluster((at, name), seen, &chronology, &superseded, &mut stock);
+        cluster.provenance.guessed.append(&mut guessed);
         cluster.provenance.earlier = earlier;
         clusters.push(cluster);
     }

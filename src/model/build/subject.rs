@@ -7,21 +7,19 @@ mod nameless;
 mod nameless_node;
 mod of_logs;
 
+use std::collections::BTreeMap;
+
 pub(super) use self::nameless::without_name;
 pub(super) use self::nameless_node::describes_nameless_node;
-use crate::model::build::namespace::{Namespaces, fill_namespace};
+use crate::model::build::namespace;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
 use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
 
 pub(super) fn from_names(seen: &mut Vec<Observed>, parts: &Parts) {
     nameless_node::name(seen);
     by_path::name(seen, parts);
-    // A table that gets its namespace from a description can pass it on to another table of the same pods.
-    if infer_namespaces(seen) {
-        infer_namespaces(seen);
-    }
+    namespace::fill(seen, parts);
 }
 
 pub(super) fn from_states(cluster: &mut Cluster, parts: &Parts) {
@@ -29,26 +27,15 @@ pub(super) fn from_states(cluster: &mut Cluster, parts: &Parts) {
     of_logs::name(cluster, parts);
 }
 
-/// Fills in the namespaces of objects from tables that do not print them. Returns whether it found any.
-fn infer_namespaces(seen: &mut [Observed]) -> bool {
-    let mut known = Namespaces::default();
-    for (part, id) in seen.iter().filter_map(|it| Some((it.part, it.what.id()?))) {
-        known.add_object(part, id);
-    }
-    for id in seen.iter().filter_map(|it| it.what.object()) {
-        known.add_namespaced(id);
-    }
-    // `kubectl logs web-1 -n shop` reveals the namespace of a table that was pasted without its command.
-    for it in seen.iter() {
-        if let Observation::Log(log) = &it.what
-            && let (Some(namespace), Some(name)) = (&log.namespace, &log.name)
+/// Gives the nameless logs the pods that they have in an earlier state. After a repair, no failing pod is left that they would fit.
+pub(super) fn keep_guesses(seen: &mut [Observed], earlier: &Cluster) {
+    let guessed: BTreeMap<_, _> =
+        earlier.logs.iter().filter(|log| earlier.provenance.guessed.contains(&log.span)).map(|log| (log.span, log)).collect();
+    for observed in seen {
+        if let Observation::Log(log) = &mut observed.what
+            && let Some(named) = guessed.get(&log.span)
         {
-            known.add_namespaced(&ObjectRef::pod(Some(namespace), name.as_str()));
+            (log.name, log.namespace) = (named.name.clone(), named.namespace.clone());
         }
     }
-    let of_parts = known.resolve();
-    for it in seen {
-        fill_namespace(it, &of_parts);
-    }
-    !of_parts.is_empty()
 }

@@ -87,7 +87,11 @@ impl Superseded {
                 continue;
             }
             let by_filter = || omitting_filtered_list(id, sightings, &filtered, chronology);
-            let Some((part, list)) = omitting_list(id, sightings, &lists, chronology).or_else(by_filter) else { continue };
+            let Some((part, list)) =
+                omitting_list(id, sightings, &lists, chronology, &|part| overlapping.contains(&part)).or_else(by_filter)
+            else {
+                continue;
+            };
             if sightings.iter().any(|sighting| specs.form_of(&sighting.what) == Form::Manifest) || groups.differ(&id.kind, part, last.part)
             {
                 continue;
@@ -287,8 +291,14 @@ fn newest_lists<'a>(seen: &'a [Observed], chronology: &Chronology<'_>) -> Lists<
     lists
 }
 
-/// A list that would show an object, and that is newer than all its sightings.
-fn omitting_list<'a>(id: &ObjectRef, sightings: &[Observed], lists: &Lists<'a>, chronology: &Chronology<'_>) -> Option<(u32, &'a Listing)> {
+/// A list that would show an object, and that is newer than all its sightings. `overlaps` says whether a part shares an object with another.
+fn omitting_list<'a>(
+    id: &ObjectRef,
+    sightings: &[Observed],
+    lists: &Lists<'a>,
+    chronology: &Chronology<'_>,
+    overlaps: &dyn Fn(u32) -> bool,
+) -> Option<(u32, &'a Listing)> {
     let part_of = |number: u32| chronology.parts.get(number);
     // The tables below one command may be pieces of its output, or outputs whose own commands were not copied.
     let is_after = |list: u32, sighting: &Observed| {
@@ -301,9 +311,11 @@ fn omitting_list<'a>(id: &ObjectRef, sightings: &[Observed], lists: &Lists<'a>, 
     let candidates =
         [has_place.then_some(&Reach::All), Some(&own)].into_iter().flatten().filter_map(|reach| lists.get(&id.kind)?.get(reach).copied());
     candidates.into_iter().find(|(part, list)| {
-        // An output without its command may be of any namespace.
-        let is_same_place =
-            |sighting: &Observed| has_place || !list.command_seen || part_of(sighting.part).is_some_and(|part| part.context.command_seen);
+        // An output without its command may be of any namespace, unless the two have objects in common.
+        let is_same_place = |sighting: &Observed| {
+            let is_typed = part_of(sighting.part).is_some_and(|part| part.context.command_seen);
+            has_place || !list.command_seen || is_typed || (overlaps(sighting.part) && overlaps(*part))
+        };
         !id.is_stand_in() && sightings.iter().all(|sighting| is_after(*part, sighting) && is_same_place(sighting))
     })
 }

@@ -117,7 +117,11 @@ fn etcd_layout(cluster: &Cluster, nodes: &[String], has_pods: bool) -> (EtcdLayo
 /// truncated or filtered list does not show how many there are.
 fn quorum(cluster: &Cluster, control_plane: &[ControlPlaneNode], etcd: EtcdLayout) -> Option<Quorum> {
     let all_known = cluster.scope.covers_all(&Kind::Node) || cluster.scope.covering(&Kind::Pod, Some(NAMESPACE)).is_some();
-    if etcd != EtcdLayout::Stacked || !all_known || control_plane.iter().any(|it| it.etcd == Presence::NotShown) {
+    let is_unknown = |member: &ControlPlaneNode| {
+        member.etcd == Presence::NotShown
+            || member.etcd.pod().and_then(|id| cluster.pods.get(id)).is_some_and(|pod| pod.is_well().is_none())
+    };
+    if etcd != EtcdLayout::Stacked || !all_known || control_plane.iter().any(is_unknown) {
         return None;
     }
     let ready = |id: &ObjectRef| cluster.pods.get(id).and_then(Pod::is_ready) == Some(true);

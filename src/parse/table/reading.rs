@@ -1,5 +1,7 @@
 //! Reads a table line by line: rows, wrapped rows, and lines that do not fit.
 
+mod cut_off;
+
 use std::borrow::Cow;
 
 use crate::base::i18n::{Phrase, Text};
@@ -265,30 +267,6 @@ impl TableReading {
         sink.record(if self.resource.usage { Record::Usage(row) } else { Record::Row(row) });
     }
 
-    /// kubectl always prints AGE. A row that ends before that column was cut off, so its last cell may be incomplete and is dropped.
-    fn was_cut(&mut self, text: &str, span: Span) -> bool {
-        let empty = |column: &str| self.cutter.at(column, text, &self.cells).is_some_and(str::is_empty);
-        let short = match self.cutter.columns.iter().find(|column| column.name == "AGE") {
-            Some(age) => empty("AGE") && text.trim_end().chars().count() <= age.start,
-            None => false,
-        };
-        if !short && !text.contains('…') {
-            return false;
-        }
-        self.issue(
-            span,
-            phrase!(
-                "This line is truncated, so its last columns are missing. Copy the whole output again, or save it with `kubectl … \
-            > out.txt`.",
-                "这一行被截断了：末尾的列缺失。请重新复制完整的输出，或用 `kubectl … > out.txt` 保存。",
-            ),
-        );
-        if short && let Some(last) = self.cells.iter_mut().rev().find(|(from, to)| from < to) {
-            last.1 = last.0;
-        }
-        short
-    }
-
     fn issue(&mut self, span: Span, message: Phrase) {
         self.whole = false;
         if self.issues.len() < MAX_ISSUES {
@@ -367,8 +345,9 @@ impl Reading for TableReading {
         if !self.resource.usage {
             // Without a header, rows may be missing above, unless `grep` removed the header.
             let command = &self.context.asked;
-            let whole =
-                self.whole && (self.header.is_some() || command.no_headers || command.by.as_ref().is_some_and(|word| !word.is_empty()));
+            let whole = self.whole
+                && !self.is_narrowed()
+                && (self.header.is_some() || command.no_headers || command.by.as_ref().is_some_and(|word| !word.is_empty()));
             sink.record(Record::Listed(Listed {
                 resource: &resource,
                 has_namespaces,

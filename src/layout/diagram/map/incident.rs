@@ -37,7 +37,11 @@ pub(super) fn add_objects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focu
         missing == Some(id) || components.clone().any(|it| matches!(it, Presence::Absent { expected, .. } if expected == id))
     };
     let alarms = report.diagnosis.findings.iter().filter(|it| it.severity > Severity::Info).map(|it| &it.subject);
-    let faulty = alarms.filter(|it| it.kind != Kind::Pod && it.namespace.is_some()).take(MAX_OTHER_FAULTS);
+    // An output without `-n` does not name the namespace of its objects.
+    let is_in_namespace = |id: &ObjectRef| {
+        id.namespace.is_some() || id.kind.namespaced().unwrap_or_else(|| cluster.others.contains_key(id)) && !id.is_stand_in()
+    };
+    let faulty = alarms.filter(|it| it.kind != Kind::Pod && is_in_namespace(it)).take(MAX_OTHER_FAULTS);
     let near = focus.objects.iter().find_map(|id| all.find(report, id));
     // A note about custom resources is no reason to draw the first of them.
     let is_note = focus.incident.is_none() && !focus.findings.is_empty();

@@ -18,7 +18,7 @@ pub(super) fn still_holds(older: &Spec, newer: &Spec) -> bool {
 pub(super) fn is_repeated(older: &Node, newer: &Node) -> bool {
     match (&older.content, &newer.content) {
         (Content::Map(fields), Content::Map(_)) => {
-            fields.iter().all(|field| newer.get(&field.key).is_some_and(|its| is_repeated(field, its)))
+            fields.iter().all(|field| newer.get(&field.key).map_or(field.content == Content::Null, |its| is_repeated(field, its)))
         }
         (Content::List(items), Content::List(others)) => {
             let mut rest = others.iter();
