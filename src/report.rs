@@ -11,6 +11,7 @@ use crate::model::cluster::Cluster;
 use crate::parse::format::MatchCertainty;
 use crate::parse::skim::MAX_MISSES;
 use crate::parse::table::reading::NO_HEADER;
+use crate::parse::unrecognised::{COMPLAINT, PROSE};
 
 /// The format of a yes-or-no answer from the user. A row count of 1 means yes.
 pub const ANSWER: &str = "answer";
@@ -80,7 +81,7 @@ pub struct BlockReport {
     /// The format's id: `table`, `describe`, `objects`, `events`, `log`, `cluster-info`, `version`, `health`, `server-error`,
     /// `top`, `answer`, `unrendered`, `kustomization` or `unknown`.
     pub format: String,
-    /// Plural kind, where the block is about one.
+    /// Plural kind, where the block is about one. `prose` or `complaint` for unknown lines that a person has written.
     pub resource: Option<String>,
     /// The command, as seen in the text.
     pub command: Option<String>,
@@ -159,7 +160,17 @@ pub fn understood(sources: &[SourceReport]) -> bool {
     sources.iter().flat_map(|source| &source.blocks).any(|block| block.format != "unknown")
 }
 
+/// Whether these blocks only say, in a person's words, that something does not work.
+pub(crate) fn is_complaint<'a>(blocks: impl IntoIterator<Item = &'a BlockReport> + Clone) -> bool {
+    blocks.clone().into_iter().all(BlockReport::is_prose) && blocks.into_iter().any(|block| block.resource.as_deref() == Some(COMPLAINT))
+}
+
 impl BlockReport {
+    /// Whether a person has written it.
+    pub(crate) fn is_prose(&self) -> bool {
+        self.format == "unknown" && matches!(self.resource.as_deref(), Some(PROSE | COMPLAINT))
+    }
+
     /// Whether kubectl printed an error or a notice in place of an output.
     pub(crate) fn is_error(&self) -> bool {
         self.format == "server-error"

@@ -3,6 +3,7 @@
 mod kustomize;
 mod masked;
 mod numbering;
+mod output;
 pub(crate) mod preview;
 mod progress;
 mod quote;
@@ -93,6 +94,8 @@ struct Input {
     origin: Box<dyn Origin>,
     /// Whether the user named this very file. Otherwise, a name with a `/` is that of a file in a folder.
     is_named: bool,
+    /// Whether its first line is a command that Porthole has put there.
+    has_added_command: bool,
 }
 
 impl Session {
@@ -129,13 +132,13 @@ impl Session {
 
     /// Adds an input that is read on demand instead of being held in memory.
     pub fn add_origin(&mut self, name: &str, origin: Box<dyn Origin>) {
-        self.inputs.push(Input { name: name.to_owned(), origin, is_named: false });
+        self.inputs.push(Input { name: name.to_owned(), origin, is_named: false, has_added_command: false });
     }
 
     /// Like [`Self::add_origin`], for a file that is read whatever its type.
     #[cfg(any(feature = "internal", test))]
     pub(crate) fn add_named(&mut self, name: &str, origin: Box<dyn Origin>) {
-        self.inputs.push(Input { name: name.to_owned(), origin, is_named: true });
+        self.inputs.push(Input { name: name.to_owned(), origin, is_named: true, has_added_command: false });
     }
 
     /// Replaces the user's corrections of how blocks are parsed.

@@ -1,13 +1,16 @@
 //! Tracks successive pastes, so that each one can answer the questions that the previous diagnosis left open.
 
-use crate::base::command_line::clients::begins_with_client;
+use std::collections::BTreeMap;
+
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::follow_up::{Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of};
 use crate::diagnose::outcome::Outcome;
 use crate::diagnose::read_back::is_read;
+use crate::model::cluster::Cluster;
 use crate::model::failed_read::FailedRead;
+use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::report::outputs::Outputs;
 use crate::report::{ANSWER, Report, SourceReport};
@@ -25,6 +28,9 @@ impl Conversation {
     /// Records a report. If `texts` extends the previous texts, the new ones start a round of answers. Unrelated texts reset the rounds.
     pub fn add_report(&mut self, texts: Vec<(String, u64)>, report: &Report) {
         let more = texts.len() > self.texts.len() && texts.starts_with(&self.texts);
+        if let Some(previous) = self.previous.as_mut().filter(|_| more) {
+            add_revealed_namespaces(previous, &report.cluster);
+        }
         match &self.previous {
             Some(previous) if more && report.others.is_empty() => {
                 let first_new = u32::try_from(self.texts.len()).unwrap_or(u32::MAX);
@@ -58,21 +64,21 @@ impl Conversation {
     }
 }
 
-/// A text with its command on top, as a terminal shows it. The text stays as it is if it already starts with a command, or if the
-/// command has a placeholder, which would be read as a name.
-pub fn as_output_of(command: &str, text: &str) -> String {
-    let first_line = text.lines().map(str::trim).find(|line| !line.is_empty()).unwrap_or_default();
-    let program = command.split_whitespace().next().unwrap_or_default();
-    let after_prompt = ["$ ", "# ", "% ", "> "].into_iter().filter_map(|prompt| first_line.split_once(prompt)).map(|(_, typed)| typed);
-    let has_command = after_prompt.chain([first_line]).map(str::split_whitespace).any(|mut words| {
-        begins_with_client(words.clone()) || words.next().is_some_and(|word| ["$", "kubectl", "sudo", program].contains(&word))
-    });
-    let is_placeholder =
-        |word: &str| word.starts_with('<') || (word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_'));
-    if has_command || command.split([' ', '=', '/', ':', ';']).any(is_placeholder) {
-        return text.to_owned();
+/// A newer output may reveal the namespace of objects that had none. They are still the same objects.
+fn add_revealed_namespaces(previous: &mut Diagnosis, cluster: &Cluster) {
+    let objects = previous.findings.iter_mut().flat_map(|finding| finding.also.iter_mut().chain([&mut finding.subject]));
+    let open: Vec<&mut ObjectRef> = objects.filter(|id| id.namespace.is_none() && id.kind.namespaced() != Some(false)).collect();
+    if open.is_empty() {
+        return;
     }
-    format!("$ {command}\n{text}")
+    let mut homes = BTreeMap::new();
+    for id in cluster.states().flat_map(|state| state.pods.keys().chain(state.others.keys())) {
+        // Objects without a namespace come first, so one that still has none keeps that.
+        homes.entry((&id.kind, id.name.as_str())).or_insert(&id.namespace);
+    }
+    for id in open {
+        id.namespace = homes.get(&(&id.kind, id.name.as_str())).and_then(|home| (*home).clone());
+    }
 }
 
 /// The answer to a suggested command whose output is among the sources from `first_new` on, and was understood.
@@ -112,26 +118,4 @@ fn typed_answer(previous: &Diagnosis, sources: &[SourceReport], first_new: usize
         |answer: &&Answer| answer.outcome == Outcome::Unseen && steps_of(previous, incident).any(|step| step.purpose == answer.was);
     let denied = rounds.iter().flat_map(|round| &round.answers).filter(is_own_no).count();
     answered_by_hand(previous, &is_answered, block.rows > 0, line, denied)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::as_output_of;
-
-    #[test]
-    fn bare_output_gets_its_command() {
-        assert_eq!(as_output_of("kubectl logs cart-0", "starting\n"), "$ kubectl logs cart-0\nstarting\n");
-    }
-
-    #[test]
-    fn output_with_a_prompt_is_unchanged() {
-        for text in ["$ uptime\n", "\nroot@w-2:~# df -h\n/dev/sda1 44%\n", "kubectl get nodes\nNAME STATUS\n"] {
-            assert_eq!(as_output_of("df -h", text), text);
-        }
-    }
-
-    #[test]
-    fn a_placeholder_does_not_become_a_name() {
-        assert_eq!(as_output_of("kubectl logs POD", "starting\n"), "starting\n");
-    }
 }

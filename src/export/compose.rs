@@ -35,6 +35,7 @@ use crate::model::cluster::Cluster;
 use crate::model::products;
 use crate::phrase;
 use crate::report::excerpt::{Totals, is_excerpt};
+use crate::report::is_complaint;
 use crate::report::{Report, stop_notices};
 
 /// Quoted lines for one finding of an incident.
@@ -57,8 +58,14 @@ pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
             page.changes(&cluster.changes);
         });
     } else if stop_notices(&report.sources).next().is_none() {
-        composer.blocks.push(Block::Paragraph(words::NOT_KUBECTL.get(lang).to_owned()));
-        let commands = ["kubectl get nodes -o wide", "kubectl get pods -A -o wide"];
+        let mut commands = vec![words::LIST_PODS];
+        if is_complaint(report.sources.iter().flat_map(|source| &source.blocks)) {
+            composer.blocks.push(Block::Title(words::IS_FAILING.get(lang).to_owned()));
+            composer.blocks.push(Block::Paragraph(words::BEGIN_WITH_PODS.get(lang).to_owned()));
+        } else {
+            composer.blocks.push(Block::Paragraph(words::NOT_KUBECTL.get(lang).to_owned()));
+            commands.insert(0, "kubectl get nodes -o wide");
+        }
         composer.blocks.push(Block::Commands(
             commands.iter().map(|it| Command { node: None, command: (*it).to_owned(), purpose: String::new() }).collect(),
         ));

@@ -55,7 +55,7 @@ pub(crate) struct Case<'a, 'o> {
     diagnosis: &'a Diagnosis,
     search: &'a Search,
     outputs: &'o Outputs<'o>,
-    /// The commands whose output the page has received without the command line.
+    /// The commands whose output the page has received. The inputs do not show those with a placeholder.
     pub also_run: Vec<&'o str>,
     /// The namespace that is selected in the page.
     pub namespace: Option<&'o str>,

@@ -99,6 +99,12 @@ pub const NOT_KUBECTL: Text = text!(
     "No kubectl output found. Run these commands and paste their full output:",
     "没有找到 kubectl 的输出。请执行以下命令，并粘贴完整输出："
 );
+/// Shown below [`IS_FAILING`] for a complaint in plain words, above [`LIST_PODS`].
+pub(crate) const BEGIN_WITH_PODS: Text = text!(
+    "Run this command and paste its output. Porthole then asks for the logs and objects of the failing application.",
+    "请执行以下命令并粘贴输出。随后 Porthole 会请你提供故障应用的日志和对象。"
+);
+pub(crate) const LIST_PODS: &str = "kubectl get pods -A -o wide";
 /// Shown for an empty input.
 pub const EMPTY: Text = text!("empty", "空");
 /// Marks a command that modifies the cluster.

@@ -7,10 +7,17 @@ use crate::parse::format::{Context, MatchCertainty, Part};
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::{damaged_row, resembles_row, shows_failure, unused_failure};
 use crate::parse::objects::yaml_comments::is_filler;
+use crate::parse::talk::{is_complaint, is_written_by_person};
 use crate::phrase;
 
 /// How many lines of a part are reported one by one.
 const MAX_ISSUES: usize = 5;
+/// A complaint names its problem within this many lines.
+const MAX_COMPLAINT_LINES: u32 = 3;
+
+/// The resource of an unrecognised part that a person has written, and of one that says that something does not work.
+pub(crate) const PROSE: &str = "prose";
+pub(crate) const COMPLAINT: &str = "complaint";
 
 /// Adjacent lines that no format recognises.
 #[derive(Clone, Debug)]
@@ -20,6 +27,8 @@ pub struct Unrecognised {
     first: Vec<Span>,
     foreign: Option<String>,
     only_comments: bool,
+    /// `PROSE` or `COMPLAINT`, while a person has written all its lines.
+    writing: Option<&'static str>,
     /// The first line that may hide a fault.
     failure: Option<Issue>,
     /// Whether the next line is directly below a table.
@@ -35,6 +44,7 @@ impl Unrecognised {
             first: Vec::new(),
             foreign: context.asked.foreign.clone(),
             only_comments: true,
+            writing: context.typed.text.is_empty().then_some(PROSE),
             failure: None,
             follows_table: false,
             skimmed: false,
@@ -50,6 +60,10 @@ impl Unrecognised {
         self.lines.1 = span.line;
         self.count += 1;
         self.only_comments &= is_filler(look.text(0));
+        self.writing = self.writing.filter(|_| is_written_by_person(look.text(0)));
+        if self.writing.is_some() && self.count <= MAX_COMPLAINT_LINES && is_complaint(look.text(0)) {
+            self.writing = Some(COMPLAINT);
+        }
         if self.failure.is_none() && self.foreign.is_none() && shows_failure(look.text(0)) {
             self.failure = Some(Issue { span, message: unused_failure() });
         } else if self.failure.is_none() && self.follows_table && resembles_row(look.text(0)) {
@@ -93,7 +107,7 @@ impl Unrecognised {
             ),
             None => phrase!("{n} ‹line|lines› not recognised", "{n} 行未能识别", n = self.count),
         };
-        (self.lines, empty_part(taken_for, issues))
+        (self.lines, Part { resource: self.writing.map(str::to_owned), ..empty_part(taken_for, issues) })
     }
 }
 

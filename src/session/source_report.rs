@@ -4,7 +4,7 @@ use crate::base::i18n::Phrase;
 use crate::ingest::sources::Source;
 use crate::parse::reader::Read as Block;
 use crate::parse::unrecognised::not_recognised;
-use crate::report::{BlockReport, IssueReport, SourceReport};
+use crate::report::{BlockReport, IssueReport, SourceReport, is_complaint};
 use crate::{phrase, redact};
 
 pub(super) fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {
@@ -50,6 +50,12 @@ fn empty() -> Phrase {
 fn nothing_known(blocks: &[BlockReport], lines: u32) -> Option<Phrase> {
     if blocks.iter().any(|block| block.format != "unknown") {
         return None;
+    }
+    if is_complaint(blocks) {
+        return Some(phrase!(
+            "This describes a problem, but Porthole needs the output of kubectl to find its cause.",
+            "这是对问题的描述，但 Porthole 需要 kubectl 的输出才能查找原因。"
+        ));
     }
     let generic = not_recognised();
     let better = blocks.iter().flat_map(|block| &block.issues).map(|issue| &issue.message).find(|message| **message != generic);

@@ -20,7 +20,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, update};
 use crate::ui::whatif::effects::{use_clock, use_moment_in_view};
 use crate::ui::widgets::dom::current_route;
-use crate::ui::widgets::focus::{use_entry_focus, use_layer_focus};
+use crate::ui::widgets::focus::{use_entry_focus, use_layer_focus, use_reply_focus};
 use crate::ui::widgets::scroll::use_incident_in_view;
 use crate::ui::worker::analyse::use_analysis;
 use crate::ui::worker::fetch_details::{use_answers, use_secrets};
@@ -50,6 +50,7 @@ pub fn Root() -> Html {
     use_secrets(&app);
     use_keep(&app);
     use_layer_focus(app.state.overlay);
+    use_reply_focus(app.state.analysis.as_ref().map(|analysis| analysis.run), app.state.pastes.is_from_field);
     use_entry_focus(app.state.reference.clone());
     use_incident_in_view(&app.state);
     if use_awaits_input(&app) { Html::default() } else { page(&app) }

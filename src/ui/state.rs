@@ -10,6 +10,7 @@ mod matches;
 mod modes;
 pub mod msg;
 pub mod on_demand;
+pub mod pastes;
 mod received;
 mod result;
 pub mod view;
@@ -59,6 +60,9 @@ pub struct AppState {
     pub beside: Vec<Input>,
     /// The id of the first input of each follow-up round.
     pub rounds: Vec<u32>,
+    pub pastes: pastes::Pastes,
+    /// The text in the input area that was not submitted yet.
+    pub typed: Rc<str>,
     /// The session before the last removal, which undo restores.
     pub before: Option<Rc<Self>>,
     /// Saved sessions and storage warnings.
@@ -147,8 +151,6 @@ pub struct AppState {
     pub has_copy_failed: bool,
     /// The text that was copied last. If it is a command, the next paste is probably its output.
     pub asked: Option<Rc<str>>,
-    /// The id of each paste that followed a copied command, with that command.
-    pub ran: Vec<(u32, Rc<str>)>,
     /// Whether the last paste was a command without its output.
     #[cfg(feature = "web")]
     pub has_pasted_command: bool,
@@ -230,12 +232,13 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::LinkOffered(route) => next.offered_link = route,
         Msg::Remove(ids) => next.remove(|input| ids.contains(&input.id)),
         Msg::Clear => next.remove(|_| true),
-        Msg::Undo if next.can_undo() => next.bring_back(),
-        Msg::Undo if next.last_paste().len() < next.inputs.len() => {
-            let ids = next.last_paste();
-            next.remove(|input| ids.contains(&input.id));
-        }
-        Msg::Undo => {}
+        Msg::Undo => next.undo(),
+        Msg::Redo => next.redo(),
+        Msg::CloseUndoNotice => next.pastes.has_notice = false,
+        Msg::Examined(run, examined) => next.take_examined(run, examined),
+        Msg::TakeFor(input, command) => next.take_for(input, command),
+        Msg::FieldUsed(command) => (next.asked, next.pastes.is_from_field) = (Some(command), true),
+        Msg::Typed(text) => next.typed = text,
         #[cfg(feature = "web")]
         Msg::CommandPasted(inputs) if next.inputs.is_empty() || next.drill.is_some() => next.offer(inputs),
         #[cfg(feature = "web")]
@@ -244,7 +247,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Compare(inputs) => next.compare(inputs),
         Msg::Older(older) => next.change_options(|options| options.older = older),
         Msg::Turn => next.change_options(|options| options.turned = !options.turned),
-        Msg::DismissRefusals => next.refused.clear(),
+        Msg::DismissRefusals => (next.refused, next.pastes.refusal) = (Vec::new(), None),
         Msg::Hide(hide) => next.hide = hide,
         Msg::Note(note) => next.note = note,
         Msg::Strike(key) => {
@@ -314,7 +317,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Drill(msg) => next.update_drill(*msg),
         Msg::Fold(column, index) => next.fold(column, index),
         Msg::Copied(command) => {
-            next.asked = Some(command.clone());
+            (next.asked, next.pastes.is_from_field) = (Some(command.clone()), false);
             (next.copied, next.has_copy_failed) = (Some(command), false);
         }
         Msg::CopyFailed(has_failed) => (next.copied, next.has_copy_failed) = (None, has_failed),

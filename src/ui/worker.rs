@@ -9,7 +9,9 @@ mod comparison;
 pub mod fault;
 #[cfg(feature = "web")]
 pub mod fetch_details;
+pub mod further_input;
 pub mod handler;
+mod output_form;
 mod pictures;
 mod prepared;
 pub mod protocol;

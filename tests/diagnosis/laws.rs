@@ -2,9 +2,11 @@
 //! Every input is tried; a seeded generator chooses the variation for each.
 
 mod age_and_words;
+mod bare_outputs;
 mod carriers;
 mod containers;
 mod damage;
+mod default_namespace;
 mod independence;
 mod looking;
 mod more_evidence;
@@ -17,6 +19,7 @@ mod one_answer;
 mod one_more_pod;
 mod one_question;
 mod outages;
+mod registries;
 mod repairs;
 mod safe_advice;
 mod sharing;

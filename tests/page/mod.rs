@@ -1,6 +1,8 @@
 //! The parts of the page that need no browser. `tests/browser/` has the rest.
 
+mod further_input;
 mod opening;
+mod pastes;
 mod saved_inputs;
 mod table_view;
 mod worker;

@@ -141,7 +141,7 @@ fn a_shared_comparison_opens_as_a_comparison() {
     worker.aside();
     worker.add("later", Box::new(list("0/1     CrashLoopBackOff   7          25m").into_bytes()));
     worker.analyze(AnalysisOptions::default());
-    let link = format!("#d={}", share::review(&worker, &Sharing::default()).link.unwrap());
+    let link = format!("#d={}", share::review(&worker, &Sharing::default()).link);
     let output = run(&["open", "--lang", "en", "--fail-on", "critical", &link]);
     assert_eq!(output.status.code(), Some(3));
     assert!(out(&output).contains("second output") && out(&output).contains("dock-0 is crash-looping"), "{}", out(&output));

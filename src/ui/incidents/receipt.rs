@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::base::command_line::CommandLine;
 use crate::base::i18n::{Phrase, Text};
+use crate::base::visible::reveal_for_page;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::follow_up::{Answer, Round};
 use crate::diagnose::outcome::Outcome;
@@ -12,13 +13,16 @@ use crate::report::{BlockReport, SourceReport};
 use crate::ui::context::App;
 use crate::ui::incidents::answer_strings;
 use crate::ui::input::Origin;
-use crate::ui::shell::strings as page;
+use crate::ui::shell::undo::undo_buttons;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::{phrase, text};
 
 const ONLY_COMMAND: Text = text!("That is the command. Run it, and paste its output.", "粘贴的是命令本身。请先执行，再粘贴它的输出。");
+
+const OTHER_COMMAND: Text = text!("It is not", "不是");
+const NO_COMMAND: Text = text!("Read without a command.", "已按没有命令的输出读取。");
 
 /// The receipt; nothing for a shared input, which has its own notice.
 pub(super) fn receipt(app: &App) -> Html {
@@ -29,17 +33,56 @@ pub(super) fn receipt(app: &App) -> Html {
     let summary = &analysis.brief;
     let sentence = match summary.rounds.last() {
         Some(round) => what_changed(summary, round),
-        None if matches!(input.origin, Origin::Shared) => return Html::default(),
+        None if matches!(input.origin, Origin::Shared) && app.state.pastes.undone.is_empty() => return Html::default(),
         None => what_was_read(&summary.sources, summary.search.pod_count),
     };
     html! {
-        <div class="receipt">
-            <p class="receipt-line" role="status">{ prose(&app.p(&sentence)) }</p>
-            if !summary.rounds.is_empty() || !matches!(input.origin, Origin::Example) {
-                <button type="button" class="link-button" onclick={app.on(Msg::Remove(app.state.last_paste()))}>{ app.t(page::UNDO) }</button>
-            }
-        </div>
+        <>
+            <div class="receipt">
+                <p class="receipt-line" role="status">{ prose(&app.p(&sentence)) }</p>
+                { undo_buttons(app) }
+            </div>
+            { taken_for(app, input.id) }
+        </>
     }
+}
+
+/// The command that an output without one was taken for, with a button for each other reading.
+fn taken_for(app: &App, input: u32) -> Html {
+    let pastes = &app.state.pastes;
+    let command = pastes.command_of(input);
+    if command.is_none() && pastes.alternatives(input).next().is_none() {
+        return Html::default();
+    }
+    let alternative = |other: &str| {
+        let onclick = app.on(Msg::TakeFor(input, Some(other.to_owned())));
+        let label = phrase!("It is from `{command}`", "它来自 `{command}`", command = short_command(other));
+        html! { <button type="button" class="link-button" title={other.to_owned()} {onclick}>{ prose(&app.p(&label)) }</button> }
+    };
+    html! {
+        <p class={classes!("taken-for", command.is_none().then_some("is-open"))}>
+            if let Some(command) = command {
+                <span title={command.to_owned()}>
+                    { prose(&app.p(&phrase!("Taken for `{command}`", "已视为 `{command}`", command = short_command(command)))) }
+                </span>
+                <button type="button" class="link-button" onclick={app.on(Msg::TakeFor(input, None))}>{ app.t(OTHER_COMMAND) }</button>
+            } else {
+                <span>{ app.t(NO_COMMAND) }</span>
+                { for pastes.alternatives(input).map(alternative) }
+            }
+        </p>
+    }
+}
+
+/// What a command of kubectl is about, without its options: `logs web-1`. Its namespace comes last, where a narrow column cuts it off.
+fn short_command(command: &str) -> String {
+    let line = CommandLine::parse(command);
+    if !line.is_kubectl() {
+        return reveal_for_page(command);
+    }
+    let namespace = line.option("namespace").into_iter().flat_map(|name| ["-n", name]);
+    let words: Vec<&str> = [&line.verb].into_iter().chain(&line.operands).map(String::as_str).chain(namespace).collect();
+    reveal_for_page(&words.join(" "))
 }
 
 fn recognised(sources: &[SourceReport]) -> Vec<&BlockReport> {

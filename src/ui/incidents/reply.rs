@@ -10,7 +10,8 @@ use crate::diagnose::read_back::is_read;
 use crate::text;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
-use crate::ui::start::paste::{take_output, take_paste, take_text};
+use crate::ui::start::paste::{take_paste, take_text};
+use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 
 const SAVE_TO_FILE: Text = text!(
@@ -25,7 +26,7 @@ pub fn reply(app: &App, step: &Step) -> Html {
     html! {
         <>
             { field(app, &step.command) }
-            { long_output(app, step) }
+            { hints(app, step) }
             if let Some(question) = question {
                 <p class="step-question">
                     <span>{ app.t(question) }</span>
@@ -37,18 +38,19 @@ pub fn reply(app: &App, step: &Step) -> Html {
     }
 }
 
-/// The outputs of a whole namespace are too long to copy from a terminal, and its logs can also be empty.
-fn long_output(app: &App, step: &Step) -> Html {
+/// The outputs of a whole namespace are too long to copy from a terminal, and any log can be empty.
+fn hints(app: &App, step: &Step) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let mut surveys = analysis.brief.search.by_namespace.values();
-    let Some(survey) = surveys.find(|survey| survey.logs.iter().chain(&survey.objects).any(|own| own == step)) else {
-        return Html::default();
-    };
+    let is_long =
+        analysis.brief.search.by_namespace.values().any(|survey| survey.logs.iter().chain(&survey.objects).any(|own| own == step));
+    let is_log = step.as_typed().verb == "logs";
     html! {
-        <p class="reply-hint soft">
-            { prose(app.t(SAVE_TO_FILE)) }
-            if survey.logs.as_ref() == Some(step) { { " " }{ answer(app, &step.command, "no", NO_OUTPUT) } }
-        </p>
+        if is_long || is_log {
+            <p class="reply-hint soft">
+                if is_long { { prose(app.t(SAVE_TO_FILE)) }{ " " } }
+                if is_log { { answer(app, &step.command, "no", NO_OUTPUT) } }
+            </p>
+        }
     }
 }
 
@@ -57,13 +59,8 @@ fn field(app: &App, command: &str) -> Html {
         let (app, command) = (app.clone(), command.to_owned());
         Callback::from(move |event: Event| {
             let Some(event) = event.dyn_ref::<ClipboardEvent>() else { return };
-            let Some(data) = event.clipboard_data() else { return };
-            if data.files().is_some_and(|files| files.length() > 0) {
-                take_paste(&app, event);
-            } else {
-                event.prevent_default();
-                take_output(&app, &command, &data.get_data("text/plain").unwrap_or_default());
-            }
+            app.send(Msg::FieldUsed(command.as_str().into()));
+            take_paste(&app, event);
         })
     };
     // Some phone keyboards insert text without a paste event. A line break, typed or inserted, submits the text.
@@ -74,7 +71,8 @@ fn field(app: &App, command: &str) -> Html {
             let text = field.value();
             if text.contains('\n') {
                 field.set_value("");
-                take_output(&app, &command, &text);
+                app.send(Msg::FieldUsed(command.as_str().into()));
+                take_text(&app, text.trim_start_matches('\n'));
             }
         })
     };

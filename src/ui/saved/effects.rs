@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -32,7 +32,7 @@ fn restore_masks(services: &Services, memo: &str) {
     services.client.set_masks(masks);
 }
 
-/// Stores the session whenever it changes, and its texts once they have been analysed.
+/// Stores the session whenever it changes, and its texts once they have been analysed. Closing the tab deletes both, so it may ask first.
 #[hook]
 pub fn use_keep(app: &App) {
     let starting = app.clone();
@@ -40,6 +40,12 @@ pub fn use_keep(app: &App) {
         let on_wipe = starting.on(Msg::Keep(KeepMsg::WipedElsewhere));
         let listener = web_sys::window().map(|window| EventListener::new(&window, storage::WIPED_EVENT, move |_| on_wipe.emit(())));
         spawn_local(async move { report_lost_texts(&starting).await });
+        move || drop(listener)
+    });
+    use_effect_with(app.state.has_unsaved_pastes(), |asks| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let ask = |window: web_sys::Window| EventListener::new_with_options(&window, "beforeunload", options, Event::prevent_default);
+        let listener = web_sys::window().filter(|_| *asks).map(ask);
         move || drop(listener)
     });
     let noting = app.clone();
@@ -155,7 +161,8 @@ async fn save(app: &App, name: String) -> Result<Text, Text> {
     if !ids.iter().all(|id| storage::is_held(*id)) {
         return Err(strings::NOT_ALL);
     }
-    let session = AppState { before: None, saved_as: None, ..(*app.state).clone() };
+    let mut session = AppState { before: None, saved_as: None, ..(*app.state).clone() };
+    session.pastes.undone.clear();
     let memo = session_file::write_with_masks(&session, &app.services.client.masks());
     let replaced = match &app.state.saved_as {
         Some(saved_as) if saved_as.name == name => saved_as.key.as_str(),

@@ -46,13 +46,12 @@ fn input_words(input: &Input) -> [String; 4] {
     [input.id.to_string(), word(&ORIGINS, &input.origin).to_owned(), input.bytes.to_string(), input.name.clone()]
 }
 
+fn read_id(id: &str, first: u32) -> Option<u32> {
+    id.parse::<u32>().ok()?.checked_add(first)
+}
+
 fn read_input([id, origin, bytes, name]: [&str; 4], first: u32) -> Option<Input> {
-    Some(Input {
-        id: id.parse::<u32>().ok()?.checked_add(first)?,
-        name: name.to_owned(),
-        bytes: bytes.parse().ok()?,
-        origin: meaning(&ORIGINS, origin)?,
-    })
+    Some(Input { id: read_id(id, first)?, name: name.to_owned(), bytes: bytes.parse().ok()?, origin: meaning(&ORIGINS, origin)? })
 }
 
 /// Serialises a session; empty if there is nothing to restore.
@@ -69,6 +68,17 @@ pub fn write(state: &AppState) -> String {
     if state.theme != Theme::default() {
         line("theme", &[word(&THEMES, &state.theme)]);
     }
+    for paste in &state.pastes.undone {
+        line("undone", &[]);
+        for input in paste {
+            line("undone", &input_words(input).each_ref().map(String::as_str));
+        }
+    }
+    for input in state.inputs.iter().chain(state.pastes.undone.iter().flatten()) {
+        if let Some(command) = state.pastes.command_of(input.id) {
+            line("output", &[&input.id.to_string(), &masked(command)]);
+        }
+    }
     if !state.inputs.is_empty() {
         for input in &state.inputs {
             line("input", &input_words(input).each_ref().map(String::as_str));
@@ -79,10 +89,12 @@ pub fn write(state: &AppState) -> String {
         if state.wish.older || state.wish.turned {
             line("compared", &[flag(state.wish.older), flag(state.wish.turned)]);
         }
-        // If the analysis has no follow-up rounds, all inputs can be read at once.
-        if state.analysis.as_ref().is_none_or(|it| !it.brief.rounds.is_empty()) {
-            for id in &state.rounds {
-                line("round", &[&id.to_string()]);
+        for input in &state.inputs {
+            if state.rounds.contains(&input.id) {
+                line("round", &[&input.id.to_string()]);
+            }
+            if state.pastes.saved.contains(&input.id) && state.saved_as.is_some() {
+                line("kept", &[&input.id.to_string()]);
             }
         }
         for Correction { source, line: at, told } in &state.wish.corrections {
@@ -215,7 +227,11 @@ impl AppState {
             ["input", id, origin, bytes, name] => self.inputs.push(read_input([id, origin, bytes, name], first)?),
             ["beside", id, origin, bytes, name] => self.beside.push(read_input([id, origin, bytes, name], first)?),
             ["compared", older, turned] => (self.wish.older, self.wish.turned) = (!older.is_empty(), !turned.is_empty()),
-            ["round", id] => self.rounds.push(id.parse::<u32>().ok()?.checked_add(first)?),
+            ["round", id] => self.rounds.push(read_id(id, first)?),
+            ["kept", id] => self.pastes.saved.push(read_id(id, first)?),
+            ["output", id, command] => self.pastes.commands.push((read_id(id, first)?, (*command).to_owned())),
+            ["undone"] => self.pastes.undone.push(Vec::new()),
+            ["undone", id, origin, bytes, name] => self.pastes.undone.last_mut()?.push(read_input([id, origin, bytes, name], first)?),
             ["correct", source, line, resource, namespace, cluster, at, ignored] => {
                 let non_empty = |field: &str| Some(field.to_owned()).filter(|it| !it.is_empty());
                 let told = CorrectedFields {
@@ -268,9 +284,10 @@ impl AppState {
         self.inputs.iter().chain(&self.beside).map(|it| it.id).collect()
     }
 
-    /// Like [`Self::ids`], plus the inputs that undo can restore.
+    /// Like [`Self::ids`], plus the inputs that Undo and Redo can restore.
     pub fn all_ids(&self) -> Vec<u32> {
         let mut ids = self.ids();
+        ids.extend(self.pastes.undone.iter().flatten().map(|input| input.id));
         ids.extend(self.before.iter().flat_map(|it| it.all_ids()));
         ids
     }

@@ -8,6 +8,7 @@ use crate::ui::input::{Input, Origin};
 use crate::ui::lines::Lines;
 use crate::ui::saved::{session_file, strings};
 use crate::ui::state::on_demand::Answers;
+use crate::ui::state::pastes::Pastes;
 use crate::ui::state::{AppState, Overlay, Run};
 
 /// What the page knows about the browser's storage.
@@ -76,7 +77,7 @@ impl AppState {
             KeepMsg::Done(outcome) => self.keeping.outcome = Some(outcome),
             KeepMsg::Failed(why) if self.overlay == Some(Overlay::Saved) => self.keeping.outcome = Some(why),
             KeepMsg::Failed(why) => self.keeping.unkept = Some(why.phrase()),
-            KeepMsg::Saved(ids, saved_as) if ids == self.ids() => self.saved_as = Some(saved_as),
+            KeepMsg::Saved(ids, saved_as) if ids == self.ids() => (self.saved_as, self.pastes.saved) = (Some(saved_as), ids),
             KeepMsg::Lost(ids) => {
                 self.drop_lost_inputs(&|id| !ids.contains(&id));
                 self.restart(self.can_undo());
@@ -98,7 +99,7 @@ impl AppState {
                 let opened = Self { saved_as: Some(saved_as), ..session_file::read(&memo, first) };
                 let before = (!self.inputs.is_empty()).then(|| Rc::new(self.snapshot()));
                 self.replace_session(opened);
-                self.before = before;
+                (self.before, self.pastes.saved, self.pastes.has_notice) = (before, self.ids(), true);
                 self.start();
             }
         }
@@ -120,7 +121,8 @@ impl AppState {
 
     /// A copy of the session for undo, without anything that a new analysis recomputes.
     pub(crate) fn snapshot(&self) -> Self {
-        Self { analysis: None, told: Answers::default(), lines: Lines::default(), run: Run::Idle, overlay: None, ..self.clone() }
+        let pastes = Pastes { has_notice: false, refusal: None, ..self.pastes.clone() };
+        Self { pastes, analysis: None, told: Answers::default(), lines: Lines::default(), run: Run::Idle, overlay: None, ..self.clone() }
     }
 
     /// Clears the session, but keeps the undo history.
@@ -190,5 +192,6 @@ impl AppState {
         }
         self.inputs.retain(|it| is_held(it.id));
         self.beside.retain(|it| is_held(it.id));
+        self.pastes.undone.retain(|paste| paste.iter().all(|input| is_held(input.id)));
     }
 }

@@ -6,7 +6,7 @@ use crate::text;
 pub const HEADING: Text = text!("Keyboard shortcuts", "快捷键");
 
 /// Each shortcut with its description. Two spaces separate keys.
-pub const KEYS: [(&str, Text); 11] = [
+pub const KEYS: [(&str, Text); 12] = [
     ("n  p", text!("next, previous incident", "下一个、上一个故障")),
     ("1  2  3", text!("architecture, timeline, table", "架构图、时间线、表格")),
     ("/", text!("search the diagram and the reference", "在图中和参考手册中查找")),
@@ -17,5 +17,6 @@ pub const KEYS: [(&str, Text); 11] = [
     ("Esc", text!("close the top panel, exit full screen", "关闭最上层的面板，退出全屏")),
     ("Ctrl V", text!("paste more output, anywhere", "在任意位置粘贴更多输出")),
     ("Ctrl Z", text!("undo the last paste or removal", "撤销上一次粘贴或移除")),
+    ("Ctrl Shift Z", text!("redo the paste", "恢复撤销的粘贴")),
     ("?", text!("show this list", "显示本列表")),
 ];

@@ -2,7 +2,7 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::KeyboardEvent;
+use web_sys::{HtmlTextAreaElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::ui::context::App;
@@ -13,7 +13,7 @@ use crate::ui::state::view::View;
 use crate::ui::widgets::dom::in_text_field;
 use crate::ui::widgets::focus::focus;
 
-/// Listens for Esc, Backspace, Ctrl+Z, `n`, `p`, `/`, `?` and the digits that switch views.
+/// Listens for Esc, Backspace, Ctrl+Z, Ctrl+Shift+Z, `n`, `p`, `/`, `?` and the digits that switch views.
 #[hook]
 pub fn use_keys(app: &App) {
     let dispatcher = app.dispatcher.clone();
@@ -21,8 +21,12 @@ pub fn use_keys(app: &App) {
         let listener = web_sys::window().map(|window| {
             EventListener::new_with_options(&window, "keydown", EventListenerOptions::enable_prevent_default(), move |event| {
                 let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-                if (event.ctrl_key() || event.meta_key()) && !event.shift_key() && event.key() == "z" && !in_text_field(event) {
-                    dispatcher.dispatch(Msg::Undo);
+                if (event.ctrl_key() || event.meta_key()) && (!in_text_field(event) || in_empty_reply_field(event)) {
+                    match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
+                        ("z", false) => dispatcher.dispatch(Msg::Undo),
+                        ("z", true) => dispatcher.dispatch(Msg::Redo),
+                        _ => {}
+                    }
                 }
                 if event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing() {
                     return;
@@ -48,4 +52,10 @@ pub fn use_keys(app: &App) {
         });
         move || drop(listener)
     });
+}
+
+/// The focus stays in such a field after a paste, and it has no text of its own to undo.
+fn in_empty_reply_field(event: &KeyboardEvent) -> bool {
+    let field = event.target_dyn_into::<HtmlTextAreaElement>();
+    field.is_some_and(|field| field.has_attribute("data-command") && field.value().is_empty())
 }

@@ -39,6 +39,8 @@ pub const UNUSABLE_WHY: Text = text!(
     "Your input is still here. See below for what was detected and what to run instead.",
     "输入内容已保留。下面列出识别结果，以及应当执行的命令。"
 );
+pub const NOT_ADDED: Text = text!("It was not added, so the diagnosis is unchanged.", "该内容未被添加，诊断结论没有变化。");
+pub const NO_FILES: Text = text!("The folder has no files.", "该文件夹中没有文件。");
 pub const SEEN: Text = text!("Detected content", "识别结果");
 pub const INSTEAD: Text = text!("Run this instead and paste the full output", "请改为执行以下命令，并粘贴完整输出");
 pub const NO_PICTURE: Text = text!("Nothing to draw yet", "还没有可以绘制的内容");

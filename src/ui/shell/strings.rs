@@ -13,6 +13,7 @@ pub const ADD: Text = text!("Add output", "添加输出");
 pub const CLEAR: Text = text!("New diagnosis", "新建诊断");
 pub const REMOVE: Text = text!("Remove", "移除");
 pub const UNDO: Text = text!("Undo", "撤销");
+pub const REDO: Text = text!("Redo", "重做");
 pub const REMOVED: Text = text!("Removed.", "已移除。");
 pub const CLOSE: Text = text!("Close", "关闭");
 pub const COPY: Text = text!("Copy", "复制");

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::base::order::SharedSort;
 use crate::ui::context::App;
-use crate::ui::start::files::{named_files, take_files, take_output_file};
+use crate::ui::start::files::{named_files, take_files};
 use crate::ui::start::paste::take_text;
 use crate::ui::start::shared::is_comparing;
 use crate::ui::state::msg::Msg;
@@ -48,10 +48,10 @@ fn handle(app: &App, event: &DragEvent) {
             event.prevent_default();
             app.send(Msg::Dropping(false));
             let Some(data) = event.data_transfer() else { return };
-            match answer_file(event, &data) {
-                Some((command, file)) => take_output_file(app, command, file),
-                None => take_drop(app, &data),
+            if let Some(command) = event.target_dyn_into::<Element>().and_then(|field| field.get_attribute("data-command")) {
+                app.send(Msg::FieldUsed(command.into()));
             }
+            take_drop(app, &data);
         }
         kind => {
             event.prevent_default();
@@ -60,15 +60,6 @@ fn handle(app: &App, event: &DragEvent) {
             }
         }
     }
-}
-
-/// A text file that is dropped on the field of a step, with the command of that step.
-fn answer_file(event: &DragEvent, data: &DataTransfer) -> Option<(String, File)> {
-    let command = event.target_dyn_into::<Element>()?.get_attribute("data-command")?;
-    let file = data.files().filter(|files| files.length() == 1)?.get(0)?;
-    let name = file.name();
-    name.rsplit_once('.').filter(|(_, extension)| matches!(*extension, "txt" | "log" | "out" | "yaml" | "yml" | "json"))?;
-    Some((command, file))
 }
 
 fn take_drop(app: &App, data: &DataTransfer) {

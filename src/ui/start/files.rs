@@ -1,11 +1,10 @@
 //! Turns files into inputs, whether they were chosen, dropped or pasted.
 
-use js_sys::{Array, Uint8Array};
+use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File, FileList};
 
-use crate::compare::follow_up::as_output_of;
-use crate::link::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
+use crate::link::incoming::{SHARED_HEAD_LEN, may_be_shared};
 use crate::ui::context::App;
 use crate::ui::start::shared::open_or_add;
 use crate::ui::state::msg::Msg;
@@ -28,18 +27,6 @@ pub(super) fn take_files(app: &App, files: Vec<(String, File)>) {
         }
         _ => app.send(Msg::Offered(files.into_iter().map(|(path, file)| app.services.vault.keep_file(&path, file)).collect())),
     }
-}
-
-/// Adds a text file as the output of a command, unless it is a shared form. The browser does not copy its content.
-pub(super) fn take_output_file(app: &App, command: String, file: File) {
-    let app = app.clone();
-    spawn_local(async move {
-        let name = file.name();
-        let content = shared_content(&file).await.unwrap_or_default();
-        let parts = Array::of2(&as_output_of(&command, "").into(), &file);
-        let output = File::new_with_blob_sequence(&parts, &name).ok().filter(|_| find_shared(&content).is_none());
-        open_or_add(&app, app.services.vault.keep_file(&name, output.unwrap_or(file)), &content);
-    });
 }
 
 /// The content of a file that may be a shared form. Any other file is left to the worker, which also reports an unreadable one.

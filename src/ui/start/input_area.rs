@@ -9,23 +9,24 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::start::files::{named_files, take_files};
 use crate::ui::start::paste::{take_paste, take_text};
 use crate::ui::start::strings as start;
+use crate::ui::state::msg::Msg;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct InputAreaProps {
     pub app: App,
 }
 
-/// The field with its buttons. A paste into the empty field is analysed at once.
+/// The field with its buttons. A paste into the empty field is analysed at once. Typed text outlasts the dialog.
 #[component]
 pub fn InputArea(props: &InputAreaProps) -> Html {
     let app = &props.app;
-    let text = use_state(String::new);
+    let text = app.state.typed.clone();
     let file_input = use_node_ref();
     let on_input = {
-        let text = text.clone();
+        let app = app.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() {
-                text.set(field.value());
+                app.send(Msg::Typed(field.value().into()));
             }
         })
     };
@@ -40,8 +41,8 @@ pub fn InputArea(props: &InputAreaProps) -> Html {
     let on_read = {
         let (app, text) = (app.clone(), text.clone());
         Callback::from(move |_: MouseEvent| {
+            app.send(Msg::Typed("".into()));
             take_text(&app, &text);
-            text.set(String::new());
         })
     };
     let on_choose = {
@@ -63,7 +64,7 @@ pub fn InputArea(props: &InputAreaProps) -> Html {
     };
     html! {
         <div class="input-area">
-            <textarea class="input-field" aria-label={app.t(start::FIELD)} placeholder={app.t(start::PLACEHOLDER)} value={(*text).clone()}
+            <textarea class="input-field" aria-label={app.t(start::FIELD)} placeholder={app.t(start::PLACEHOLDER)} value={AttrValue::from(text.clone())}
                 spellcheck="false" autocomplete="off" autocapitalize="off" oninput={on_input} onpaste={on_paste} />
             <div class="input-actions">
                 <button type="button" class="button is-primary" disabled={text.trim().is_empty()} onclick={on_read}>{ app.t(start::READ) }</button>

@@ -6,7 +6,6 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
 
-use crate::compare::follow_up::as_output_of;
 use crate::diagnose::command::Command;
 use crate::ingest::prompt::prompted;
 use crate::ui::context::App;
@@ -59,13 +58,8 @@ pub fn take_paste(app: &App, event: &ClipboardEvent) {
         return take_files(app, files);
     }
     let text = data.get_data("text/plain").unwrap_or_default();
-    if text.is_empty() {
-        return;
-    }
-    event.prevent_default();
-    if is_only_command(&text) && !is_only_shared(&text) {
-        app.send(Msg::CommandPasted(vec![keep_paste(app, &text)]));
-    } else {
+    if !text.is_empty() {
+        event.prevent_default();
         take_text(app, &text);
     }
 }
@@ -78,26 +72,11 @@ fn is_only_command(text: &str) -> bool {
     !line.contains('\n') && !is_error && (prompted(line).is_some() || Command::parse(line).is_known())
 }
 
-/// Adds a text as the output of a command; a blank text is ignored.
-pub fn take_output(app: &App, command: &str, text: &str) {
-    if text.trim().is_empty() {
-        return;
-    }
-    if is_only_shared(text) {
-        return take_text(app, text);
-    }
-    if is_only_command(text) {
-        return app.send(Msg::CommandPasted(vec![keep_paste(app, text)]));
-    }
-    // The state takes the next paste as the output of the command that was copied last.
-    app.send(Msg::Copied(command.into()));
-    app.send(Msg::CopyTold(command.into()));
-    take_text(app, &as_output_of(command, text));
-}
-
 /// Adds a text, or opens it if it is a shared form. An empty text is ignored.
 pub fn take_text(app: &App, text: &str) {
-    if !text.is_empty() {
+    if is_only_command(text) && !is_only_shared(text) {
+        app.send(Msg::CommandPasted(vec![keep_paste(app, text)]));
+    } else if !text.is_empty() {
         open_or_add(app, keep_paste(app, text), text.as_bytes());
     }
 }

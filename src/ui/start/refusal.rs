@@ -1,4 +1,4 @@
-//! The notice about inputs that are too large, with advice.
+//! The notice about inputs that were not added, with advice.
 
 use yew::prelude::*;
 
@@ -7,9 +7,19 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::human_size;
 use crate::ui::shell::{notice_strings, strings as page};
 use crate::ui::state::msg::Msg;
+use crate::ui::widgets::prose::prose;
 
 /// The notice; nothing if no input was rejected.
 pub fn refusal(app: &App) -> Html {
+    if let Some(why) = &app.state.pastes.refusal {
+        return html! {
+            <div class="notice is-look is-refusal" role="alert">
+                <h2>{ icon(Glyph::Look) }{ app.t(notice_strings::UNUSABLE) }</h2>
+                <p>{ prose(&app.p(why)) }if !app.state.inputs.is_empty() { { " " }{ app.t(notice_strings::NOT_ADDED) } }</p>
+                <button type="button" class="button" onclick={app.on(Msg::DismissRefusals)}>{ app.t(page::CLOSE) }</button>
+            </div>
+        };
+    }
     if app.state.refused.is_empty() {
         return Html::default();
     }

@@ -2,6 +2,8 @@
 
 use yew::prelude::*;
 
+use crate::export::words::{BEGIN_WITH_PODS, IS_FAILING, LIST_PODS};
+use crate::report::is_complaint;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::Origin;
@@ -14,12 +16,16 @@ use crate::ui::sources::source_card::source_card;
 use crate::ui::sources::strings as sources;
 use crate::ui::start::input_area::InputArea;
 use crate::ui::start::view::command_list;
+use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::stop_notice::stop_notice;
 
 const MAX_SOURCES: usize = 12;
 
 pub fn unusable(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
+    if is_complaint(analysis.brief.sources.iter().flat_map(|source| &source.blocks)) {
+        return complaint(app);
+    }
     let shared = app.state.inputs.iter().all(|it| it.origin == Origin::Shared);
     html! {
         <main key="unusable" class="unusable" id="main" tabindex="-1">
@@ -43,6 +49,18 @@ pub fn unusable(app: &App) -> Html {
                 </section>
             </div>
             { drawer(app) }
+        </main>
+    }
+}
+
+/// The first step for a user who has only said that something does not work.
+fn complaint(app: &App) -> Html {
+    html! {
+        <main key="complaint" class="unusable is-complaint" id="main" tabindex="-1">
+            <h1>{ app.t(IS_FAILING) }</h1>
+            <p>{ app.t(BEGIN_WITH_PODS) }</p>
+            { command_line(app, LIST_PODS) }
+            <InputArea app={app.clone()} />
         </main>
     }
 }

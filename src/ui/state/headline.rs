@@ -1,6 +1,5 @@
 //! The headline, the open incident and the next commands.
 
-use crate::base::command_line::CommandLine;
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::finding::{Severity, Step};
 use crate::diagnose::incident::Incident;
@@ -91,23 +90,11 @@ impl AppState {
         crate::export::short::ShortAnswer::new(diagnosis, incident, self.next_step())
     }
 
-    /// Whether a paste without a command line looks like the output of `command`.
-    fn fits(&self, input: u32, command: &str) -> bool {
-        let (Some(at), Some(analysis)) = (self.inputs.iter().position(|it| it.id == input), &self.analysis) else { return false };
-        let format = match CommandLine::parse(command).verb.as_str() {
-            "describe" => "describe",
-            "logs" => "log",
-            _ => "",
-        };
-        let mut blocks = analysis.brief.sources.iter().filter(|it| it.input == at).flat_map(|it| &it.blocks);
-        blocks.all(|it| it.command.is_none() && (format.is_empty() || it.format == format))
-    }
-
     fn with_case<'a, T>(&'a self, answer: impl FnOnce(&Case<'a, '_>) -> T) -> Option<T> {
         let summary = &self.analysis.as_ref()?.brief;
         let outputs = Outputs::new(&summary.sources);
         let mut case = Case::new(&summary.diagnosis, &summary.search, &outputs);
-        case.also_run = self.ran.iter().filter(|(input, command)| self.fits(*input, command)).map(|(_, command)| &**command).collect();
+        case.also_run = self.inputs.iter().filter_map(|input| self.pastes.command_of(input.id)).collect();
         case.namespace = self.incident_filter();
         Some(answer(&case))
     }

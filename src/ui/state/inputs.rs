@@ -8,6 +8,7 @@ use crate::parse;
 use crate::parse::correction::Correction;
 use crate::ui::input::{Input, Origin, TOO_LARGE};
 use crate::ui::lines::Lines;
+use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Opened;
 use crate::ui::state::on_demand::Answers;
 use crate::ui::state::received::Received;
@@ -34,6 +35,7 @@ impl AppState {
         self.clear_session();
         (self.view, self.selected, self.find) = view;
         self.inputs = vec![opened.input];
+        self.pastes.has_notice = true;
         let by = self.apply_notes(opened.notes);
         self.start();
         self.payload = opened.payload.clone();
@@ -48,6 +50,7 @@ impl AppState {
     }
 
     pub(super) fn offer(&mut self, inputs: Vec<Input>) {
+        self.pastes.refusal = inputs.is_empty().then(|| notice_strings::NO_FILES.phrase());
         let (large, fit): (Vec<_>, Vec<_>) = inputs.into_iter().partition(|input| input.bytes >= TOO_LARGE);
         self.refused = large;
         self.dropping = false;
@@ -58,6 +61,12 @@ impl AppState {
         if self.overlay == Some(Overlay::Compare) {
             return self.compare(fit);
         }
+        let chosen = self.asked.take().map(|command| command.to_string());
+        if self.has_nothing_usable() || (self.inputs.is_empty() && !self.pastes.undone.is_empty()) {
+            self.clear_session();
+        }
+        (self.pastes.undone, self.pastes.has_notice) = (Vec::new(), false);
+        self.pastes.is_from_field &= chosen.is_some();
         if self.inputs.is_empty() {
             self.beside.clear();
             // On the start screen, the query was for the reference.
@@ -67,10 +76,7 @@ impl AppState {
         let Self { wish, inputs: present, .. } = self;
         wish.corrections.retain(|it| present.iter().any(|input| input.contains_source(&it.source)));
         if !self.inputs.is_empty() {
-            self.rounds.extend(fit.first().map(|input| input.id));
-        }
-        if let (Some(command), [input]) = (self.asked.take(), fit.as_slice()) {
-            self.ran.push((input.id, command));
+            self.begin_round(&fit, chosen);
         }
         for mut input in fit {
             input.name = self.free_name(&input.name);
@@ -85,10 +91,10 @@ impl AppState {
         self.start();
     }
 
-    /// The ids of the inputs that were added last, together.
-    pub(crate) fn last_paste(&self) -> Vec<u32> {
-        let start = self.inputs.iter().rposition(|input| self.rounds.contains(&input.id)).unwrap_or_default();
-        self.inputs.iter().skip(start).map(|input| input.id).collect()
+    /// Whether the inputs so far have neither an output nor a command, so that the next one takes their place.
+    fn has_nothing_usable(&self) -> bool {
+        let Some(analysis) = self.analysis.as_ref().filter(|_| self.run == Run::Idle) else { return false };
+        analysis.brief.sources.iter().flat_map(|source| &source.blocks).all(|block| block.format == "unknown" && block.command.is_none())
     }
 
     /// Adds inputs to the second side of the comparison. An empty list ends the comparison.
@@ -135,6 +141,7 @@ impl AppState {
             if self.inputs.is_empty() {
                 self.clear_session();
             }
+            self.pastes.has_notice = true;
             self.start();
         }
     }
@@ -169,6 +176,8 @@ impl AppState {
     pub(crate) fn start(&mut self) {
         self.run_no += 1;
         self.payload = None;
+        let Self { pastes, inputs, .. } = self;
+        pastes.unexamined.retain(|(ids, _)| inputs.iter().skip(1).any(|input| ids.first() == Some(&input.id)));
         if !self.inputs.iter().any(|it| it.origin == Origin::Shared) {
             self.shared_by = None;
             self.received = Received::default();

@@ -28,6 +28,7 @@ use crate::ui::table::state::TableMsg;
 use crate::ui::theme::Theme;
 use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::worker::fault::Fault;
+use crate::ui::worker::further_input::Examined;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
@@ -56,8 +57,19 @@ pub enum Msg {
     Remove(Vec<u32>),
     /// Removes all inputs.
     Clear,
-    /// Undoes the last removal.
+    /// Undoes the last paste or removal.
     Undo,
+    /// Restores the paste that was undone last.
+    Redo,
+    CloseUndoNotice,
+    /// The worker has examined a further input in this run.
+    Examined(u32, Examined),
+    /// Takes the input with this id for the output of a command, or of none.
+    TakeFor(u32, Option<String>),
+    /// The next input goes into the field of this command.
+    FieldUsed(Rc<str>),
+    /// The text in the input area has changed.
+    Typed(Rc<str>),
     /// A message about saved sessions.
     Keep(KeepMsg),
     /// Adds inputs to the second side of the comparison. An empty list ends the comparison.
@@ -66,7 +78,7 @@ pub enum Msg {
     Older(bool),
     /// Swaps which side counts as older.
     Turn,
-    /// Closes the notice about inputs that are too large.
+    /// Closes the notice about inputs that were not added.
     DismissRefusals,
     /// The secrets in each source of this run.
     Secrets(u32, Vec<Vec<Tally>>),

@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::ui::ids::REFERENCE_HEADING;
+use crate::ui::ids::{REFERENCE_HEADING, VERDICT};
 use crate::ui::state::Overlay;
 use crate::ui::widgets::dom::element;
 use crate::ui::widgets::modal;
@@ -73,6 +73,20 @@ pub(crate) fn is_focus_lost() -> bool {
 /// A part of the diagram is no HTML element, but has the same `focus` method.
 fn focused() -> Option<HtmlElement> {
     Some(web_sys::window()?.document()?.active_element()?.unchecked_into())
+}
+
+/// After a paste into the field of a command, focuses the field of the next one. `run` is that of the result on the screen.
+#[hook]
+pub fn use_reply_focus(run: Option<u32>, is_from_field: bool) {
+    use_effect_with(run, move |_| {
+        let document = web_sys::window().and_then(|window| window.document()).filter(|_| is_from_field && is_focus_lost());
+        if let Some(document) = document {
+            match document.query_selector(".verdict .reply-field") {
+                Ok(Some(field)) => drop(field.unchecked_into::<HtmlElement>().focus()),
+                _ => focus(VERDICT),
+            }
+        }
+    });
 }
 
 /// Focuses the heading of a reference entry when it opens.

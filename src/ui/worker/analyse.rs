@@ -14,6 +14,7 @@ use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Run};
 use crate::ui::worker::fault::Fault;
 use crate::ui::worker::fetch_details::fetch_answers;
+use crate::ui::worker::further_input::{Examined, Screen};
 
 /// Starts a run for each new run number, and stops the previous run.
 #[hook]
@@ -44,6 +45,14 @@ pub fn use_analysis(app: &App) {
             *is_running.borrow_mut() = true;
             spawn_local(async move {
                 let is_current = || *current.borrow() == run;
+                if let Some((paste, screen)) = app.state.pastes.unexamined.first() {
+                    let outcome = examine(&app, paste, screen, is_current).await.transpose();
+                    if let Some(outcome) = outcome.filter(|_| is_current()) {
+                        *is_running.borrow_mut() = false;
+                        app.send(outcome.map_or_else(|fault| Msg::Failed(run, fault), |examined| Msg::Examined(run, examined)));
+                    }
+                    return;
+                }
                 let outcome = read_all(&app, run, is_current).await;
                 if !is_current() {
                     return;
@@ -84,23 +93,9 @@ async fn restore(earlier: &App, is_current: impl Fn() -> bool) {
 async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<Option<(Analysis, Result<Answers, Fault>)>, Fault> {
     let client = &app.services.client;
     let options = app.state.wish.clone();
-    let (inputs, beside) = (ids(&app.state.inputs), ids(&app.state.beside));
-    if !client.has_inputs(&inputs) {
-        let replays_rounds = app.state.analysis.is_none() || !client.has_read();
-        client.reset().await?;
-        for input in &app.state.inputs {
-            // A restored session and a new worker replay the rounds, so that later outputs are again treated as follow-ups to earlier ones.
-            if replays_rounds && app.state.rounds.contains(&input.id) {
-                client.analyze(&options).await?;
-                if !is_current() {
-                    return Ok(None);
-                }
-            }
-            if !add(app, std::slice::from_ref(input), &is_current).await? {
-                return Ok(None);
-            }
-        }
-        client.note_inputs(inputs);
+    let beside = ids(&app.state.beside);
+    if !load(app, &app.state.inputs, &is_current).await? {
+        return Ok(None);
     }
     if !client.compares(&beside) {
         client.aside().await?;
@@ -129,6 +124,53 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
     Ok(Some((Analysis::new(run, result, options.older), answers)))
 }
 
+/// Examines a paste in the light of the inputs before it. Of several files, one that is usable is enough.
+async fn examine(app: &App, paste: &[u32], screen: &Screen, is_current: impl Fn() -> bool) -> Result<Option<Examined>, Fault> {
+    let (client, inputs) = (&app.services.client, &app.state.inputs);
+    let (earlier, further) = inputs.split_at(inputs.iter().take_while(|input| !paste.contains(&input.id)).count());
+    if !client.has_inputs(&ids(earlier)) {
+        if !load(app, earlier, &is_current).await? {
+            return Ok(None);
+        }
+        client.analyze(&app.state.wish).await?;
+    }
+    let mut examined = None;
+    for input in further.iter().filter(|input| paste.contains(&input.id)) {
+        let body = app.services.vault.body(input.id).await?;
+        if !is_current() {
+            return Ok(None);
+        }
+        let own = client.examine(&input.name, body, screen.clone()).await?;
+        if matches!(own, Examined::Output(_)) {
+            return Ok(Some(own));
+        }
+        examined = examined.or(Some(own));
+    }
+    Ok(examined)
+}
+
+/// Makes these the worker's inputs. Returns whether the run is still the current one.
+async fn load(app: &App, inputs: &[Input], is_current: impl Fn() -> bool) -> Result<bool, Fault> {
+    let client = &app.services.client;
+    let commands: Vec<_> = inputs.iter().map(|input| app.state.pastes.command_of(input.id).map(str::to_owned)).collect();
+    let known = client.count_known(&ids(inputs), &commands);
+    if known == Some(inputs.len()) {
+        return Ok(true);
+    }
+    client.reset().await?;
+    for (at, input) in inputs.iter().enumerate() {
+        // The worker treats an output as a follow-up only if it has analysed those before it.
+        if app.state.rounds.contains(&input.id) && at > 0 && known.is_none_or(|known| at > known) {
+            client.analyze(&app.state.wish).await?;
+        }
+        if !is_current() || !add(app, std::slice::from_ref(input), &is_current).await? {
+            return Ok(false);
+        }
+    }
+    client.note_inputs(ids(inputs), commands);
+    Ok(true)
+}
+
 /// Sends inputs to the worker. Returns whether the run is still the current one.
 async fn add(app: &App, inputs: &[Input], is_current: impl Fn() -> bool) -> Result<bool, Fault> {
     for input in inputs {
@@ -136,7 +178,7 @@ async fn add(app: &App, inputs: &[Input], is_current: impl Fn() -> bool) -> Resu
         if !is_current() {
             return Ok(false);
         }
-        app.services.client.add(&input.name, body).await?;
+        app.services.client.add(&input.name, body, app.state.pastes.command_of(input.id)).await?;
         if !is_current() {
             return Ok(false);
         }

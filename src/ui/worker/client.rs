@@ -49,6 +49,8 @@ struct Inner {
     pending: Vec<Pending>,
     /// The ids of the running worker's inputs.
     inputs: Option<Vec<u32>>,
+    /// The command that each of them is the output of, where the page has chosen one.
+    commands: Vec<Option<String>>,
     /// The ids of the inputs on the second side of a comparison.
     compared_inputs: Vec<u32>,
     /// The text to mask in everything that is shared.
@@ -89,14 +91,16 @@ impl Client {
         self.inner.borrow().inputs.as_deref() == Some(inputs)
     }
 
-    /// Whether the running worker has read any inputs. One that was stopped has forgotten the order of the pastes.
-    pub(crate) fn has_read(&self) -> bool {
-        self.inner.borrow().inputs.is_some()
+    /// How many of the first inputs the running worker has, with the same commands. `None` if it has others too, or was stopped.
+    pub(crate) fn count_known(&self, inputs: &[u32], commands: &[Option<String>]) -> Option<usize> {
+        let inner = self.inner.borrow();
+        inner.inputs.as_ref().filter(|own| inputs.starts_with(own) && commands.starts_with(&inner.commands)).map(Vec::len)
     }
 
     /// Records that the running worker has exactly these inputs.
-    pub fn note_inputs(&self, inputs: Vec<u32>) {
-        self.inner.borrow_mut().inputs = Some(inputs);
+    pub fn note_inputs(&self, inputs: Vec<u32>, commands: Vec<Option<String>>) {
+        let mut inner = self.inner.borrow_mut();
+        (inner.inputs, inner.commands) = (Some(inputs), commands);
     }
 
     /// Whether the running worker compares its inputs with exactly these.
@@ -137,7 +141,11 @@ impl Client {
 
     /// Sends a request and decodes the response.
     async fn call(&self, request: Request) -> Result<Response<'static>, Fault> {
-        let buffers = self.exchange(request, None).await?;
+        self.call_with(request, None).await
+    }
+
+    async fn call_with(&self, request: Request, input: Option<Body>) -> Result<Response<'static>, Fault> {
+        let buffers = self.exchange(request, input).await?;
         match decode::<Response<'static>>(&Uint8Array::new(&buffers.get(0)).to_vec()) {
             // The worker was restarted, and has lost its inputs.
             Ok(Response::NoReport) => Err(death("nothing was read")),

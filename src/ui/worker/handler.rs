@@ -29,19 +29,25 @@ impl Handler {
         Self { state, player: Player::default() }
     }
 
-    /// Answers an encoded [`Request`]. Fails if the bytes are invalid, or if [`Request::Add`] comes without its `input`.
+    /// Answers an encoded [`Request`]. Fails if the bytes are invalid, or if a request about an input comes without it.
     pub fn handle(&mut self, request: &[u8], input: Option<Box<dyn Origin>>) -> postcard::Result<Answer> {
         let Self { state, player } = self;
         let mut attachment = None;
+        let attached = || input.ok_or(postcard::Error::DeserializeUnexpectedEnd);
         let response = match decode::<Request>(request)? {
             Request::Reset => {
                 state.clear();
                 Some(Response::Done)
             }
             Request::Add { name } => {
-                state.add(&name, input.ok_or(postcard::Error::DeserializeUnexpectedEnd)?);
+                state.add(&name, attached()?);
                 Some(Response::Done)
             }
+            Request::AddOutput { name, command } => {
+                state.add_output(&name, attached()?, &command);
+                Some(Response::Done)
+            }
+            Request::Examine { name, screen } => state.examine(&name, attached()?, &screen).map(Response::Examined),
             Request::StartComparison => {
                 state.aside();
                 Some(Response::Done)

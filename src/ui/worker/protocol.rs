@@ -22,6 +22,7 @@ use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
 use crate::teach::lesson::{Question, Step};
 use crate::ui::lesson::excerpts::Excerpt;
+use crate::ui::worker::further_input::{Examined, Screen};
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::sharing::{Review, SharedPicture, SharingRequest};
 use crate::whatif::Course;
@@ -35,6 +36,16 @@ pub enum Request {
     /// Adds the input that is attached to the message.
     Add {
         name: String,
+    },
+    /// The same, below the command that has printed it.
+    AddOutput {
+        name: String,
+        command: String,
+    },
+    /// Looks at the attached input without adding it.
+    Examine {
+        name: String,
+        screen: Screen,
     },
     /// Starts a comparison: later inputs form the second side.
     StartComparison,
@@ -111,6 +122,7 @@ pub enum Response<'a> {
     /// The request needs a report, but the worker has none, for example because it was restarted.
     NoReport,
     Analysis((ReportSummary<'a>, Scene)),
+    Examined(Examined),
     Scene(Scene),
     /// The headline and the diagram.
     Sample((Phrase, Scene)),

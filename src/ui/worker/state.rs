@@ -21,6 +21,7 @@ use crate::layout::table::{Rows, RowsRequest, TableData};
 use crate::link::cover::CoverDraft;
 use crate::link::outgoing::contents::Contents;
 use crate::model::object_ref::ObjectRef;
+use crate::model::object_ref::is_placeholder;
 use crate::redact::hit::Tally;
 use crate::redact::masks::Masks;
 use crate::report::Report;
@@ -31,6 +32,7 @@ use crate::ui::lesson::excerpts::{Excerpt, excerpts};
 use crate::ui::logs::reader::{Page, PageRequest, Reader};
 use crate::ui::route::parse_part;
 use crate::ui::worker::comparison::OtherSide;
+use crate::ui::worker::further_input::{Examined, Screen, examine};
 use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::pictures::Pictures;
 use crate::ui::worker::prepared::Prepared;
@@ -120,6 +122,21 @@ impl WorkerState {
         }
         self.report = None;
         self.session.add_origin(name, origin);
+    }
+
+    /// Adds an input below the command that has printed it, as a terminal shows it. A placeholder would be read as a name, so a command
+    /// with one is left out.
+    pub fn add_output(&mut self, name: &str, origin: Box<dyn Origin>, command: &str) {
+        if command.split([' ', '=', '/', ':', ';']).any(is_placeholder) {
+            return self.add(name, origin);
+        }
+        self.report = None;
+        self.session.add_output(name, origin, command);
+    }
+
+    /// What a further input is, in the light of the present ones.
+    pub fn examine(&self, name: &str, origin: Box<dyn Origin>, screen: &Screen) -> Option<Examined> {
+        Some(examine(&self.session, self.report.as_ref()?, name, origin, screen))
     }
 
     /// Returns the summary and the first scene. The previous report is reused unless the inputs or the corrections have changed.

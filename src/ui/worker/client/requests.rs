@@ -22,6 +22,7 @@ use crate::ui::logs::reader::{Page, PageRequest};
 use crate::ui::route::part_word;
 use crate::ui::worker::client::{Body, Client, invalid_response};
 use crate::ui::worker::fault::Fault;
+use crate::ui::worker::further_input::{Examined, Screen};
 use crate::ui::worker::protocol::{AnalysisOptions, Request, Response};
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::sharing::{DrillOrder, Review, SharedPicture, Sharing, SharingRequest, TextForm};
@@ -46,8 +47,18 @@ impl Client {
     }
 
     /// Sends one input. Bytes are transferred rather than copied; for a file, only the handle is sent.
-    pub async fn add(&self, name: &str, body: Body) -> Result<(), Fault> {
-        self.exchange(Request::Add { name: name.to_owned() }, Some(body)).await.map(drop)
+    pub async fn add(&self, name: &str, body: Body, command: Option<&str>) -> Result<(), Fault> {
+        let name = name.to_owned();
+        let request = match command {
+            Some(command) => Request::AddOutput { name, command: command.to_owned() },
+            None => Request::Add { name },
+        };
+        self.exchange(request, Some(body)).await.map(drop)
+    }
+
+    /// Looks at an input without adding it.
+    pub(crate) async fn examine(&self, name: &str, body: Body, screen: Screen) -> Result<Examined, Fault> {
+        content!(Examined, self.call_with(Request::Examine { name: name.to_owned(), screen }, Some(body)).await?)
     }
 
     /// Starts a comparison: later inputs form the second side.

@@ -1,0 +1,32 @@
+//! Inputs that are the output of a command which they do not show.
+
+use crate::ingest::decode::{Decoder, HEAD, sniff};
+use crate::ingest::origin::Origin;
+use crate::session::{Input, Session};
+
+impl Session {
+    /// Adds an input below a command. One that is no text is added as it is.
+    pub(crate) fn add_output(&mut self, name: &str, origin: Box<dyn Origin>, command: &str) {
+        let mut text = format!("$ {command}\n");
+        if self.decode(origin.as_ref(), &mut text).is_none() {
+            return self.add_origin(name, origin);
+        }
+        self.inputs.push(Input { name: name.to_owned(), origin: Box::new(text.into_bytes()), is_named: false, has_added_command: true });
+    }
+
+    /// Whether the first line of an input is not the user's.
+    pub(crate) fn has_added_command(&self, input: usize) -> bool {
+        self.inputs.get(input).is_some_and(|input| input.has_added_command)
+    }
+
+    fn decode(&self, origin: &dyn Origin, text: &mut String) -> Option<()> {
+        let mut bytes = vec![0; usize::try_from(origin.size()).ok()?];
+        let mut filled = 0;
+        while filled < bytes.len() {
+            filled += origin.read_at(filled as u64, bytes.get_mut(filled..)?).ok().filter(|count| *count > 0)?;
+        }
+        let (encoding, mark) = sniff(bytes.get(..HEAD).unwrap_or(&bytes), self.gb18030.is_some()).ok()?;
+        Decoder::new(encoding, self.gb18030).push(bytes.get(mark..)?, true, text);
+        Some(())
+    }
+}
