@@ -28,10 +28,10 @@ async function withCause(t) {
 test('outputs without commands lead to Resolved, and one click corrects what they were taken for', async (t) => {
   const page = await withCause(t);
   const taken = page.locator('.taken-for');
-  assert.match(await taken.innerText(), /Taken for logs dock-7f8b6c5d94-k2x9p -n quay/);
-  await press(page, 'It is not');
+  assert.match(await taken.innerText(), /Read as logs dock-7f8b6c5d94-k2x9p -n quay/);
+  await press(page, 'Change');
   await taken.getByRole('button', { name: /It is from logs/ }).click();
-  await taken.getByText('Taken for').waitFor();
+  await taken.getByText('Read as').waitFor();
   await paste(page, REPAIRED);
   await titleBecomes(page, /Resolved/);
   await held(page, 3);
@@ -106,6 +106,19 @@ test('Undo removes one paste, also after a reload, and Redo restores it', async 
   await titleBecomes(page, /config\.yaml/);
   await page.keyboard.press('ControlOrMeta+Shift+Z');
   await titleBecomes(page, /Resolved/);
+});
+
+test('the notice about a removal has the only Undo, can be closed, and does not return after a reload', async (t) => {
+  const page = await withCause(t);
+  const toast = page.locator('.toast');
+  await press(page, 'New diagnosis');
+  await toast.getByRole('button', { name: 'Undo' }).click();
+  await titleBecomes(page, /config\.yaml/);
+  await press(page, 'New diagnosis');
+  await toast.getByRole('button', { name: 'Close' }).click();
+  await toast.waitFor({ state: 'detached' });
+  await reload(page);
+  assert.equal(await toast.count(), 0);
 });
 
 test('typed text outlasts a click beside its dialog, and closing the tab asks first', async (t) => {

@@ -221,7 +221,7 @@ test('a cleared session can be restored, even after a reload and another paste',
   const toast = page.getByRole('status').filter({ hasText: 'Everything was removed.' });
   await toast.waitFor();
   await reload(page);
-  await toast.getByRole('button', { name: 'Undo' }).click();
+  await page.keyboard.press('ControlOrMeta+z');
   await part(page, parts.quorum.en).waitFor();
   await details(page).getByRole('heading', { name: 'etcd quorum', exact: true }).waitFor();
 

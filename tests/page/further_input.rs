@@ -53,6 +53,7 @@ fn an_output_belongs_to_the_command_that_has_its_form() {
         (LOG, None, Some(LOGS)),
         ("loading\nwaiting on 3 workers\n", None, Some(LOGS)),
         (&format!("{LOG}ops@ash:~$ \n"), None, Some(LOGS)),
+        ("Usage: dock [flags]\n\nError: unknown flag: --prot\n", None, Some(LOGS)),
         (LOG, Some(other_log), Some(other_log)),
         (LOG, Some(LIST), Some(LOGS)),
         (LOG, Some(change), Some(LOGS)),

@@ -21,7 +21,7 @@ use crate::{phrase, text};
 
 const ONLY_COMMAND: Text = text!("That is the command. Run it, and paste its output.", "粘贴的是命令本身。请先执行，再粘贴它的输出。");
 
-const OTHER_COMMAND: Text = text!("It is not", "不是");
+const OTHER_COMMAND: Text = text!("Change", "更改");
 const NO_COMMAND: Text = text!("Read without a command.", "已按没有命令的输出读取。");
 
 /// The receipt; nothing for a shared input, which has its own notice.
@@ -63,7 +63,7 @@ fn taken_for(app: &App, input: u32) -> Html {
         <p class={classes!("taken-for", command.is_none().then_some("is-open"))}>
             if let Some(command) = command {
                 <span title={command.to_owned()}>
-                    { prose(&app.p(&phrase!("Taken for `{command}`", "已视为 `{command}`", command = short_command(command)))) }
+                    { prose(&app.p(&phrase!("Read as `{command}`", "已视为 `{command}`", command = short_command(command)))) }
                 </span>
                 <button type="button" class="link-button" onclick={app.on(Msg::TakeFor(input, None))}>{ app.t(OTHER_COMMAND) }</button>
             } else {

@@ -12,6 +12,9 @@ use crate::model::spec::Form;
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::report::{BlockReport, Report};
 
+/// The formats in which kubectl prints a cluster and its objects.
+const FORMS_OF_OBJECTS: [&str; 7] = ["table", "describe", "objects", "events", "top", "version", "cluster-info"];
+
 pub(super) struct BareOutput<'a> {
     text: &'a str,
     blocks: Vec<&'a BlockReport>,
@@ -36,7 +39,8 @@ impl<'a> BareOutput<'a> {
         }
         let line = CommandLine::parse(command);
         let asked = KubectlCommand::new(&line);
-        if self.is_all(&["server-error"]) {
+        // Any program may begin a line with `Error: `.
+        if self.blocks.iter().all(|block| block.is_error()) && !self.text.starts_with("Error: ") {
             let names_namespace = asked.namespace.as_ref().is_some_and(|name| self.text.contains(name));
             return line.is_kubectl() && (is_chosen || if asked.names.is_empty() { names_namespace } else { self.has_names(&asked) });
         }
@@ -59,7 +63,7 @@ impl<'a> BareOutput<'a> {
                 is_chosen && names.any(is_named)
             }
             ("journalctl" | "systemctl", _) => self.is_free_text() && (is_chosen || is_of_node),
-            _ => is_chosen && !self.has_any(&["table", "describe", "objects", "events", "top"]),
+            _ => is_chosen && !self.has_any(&FORMS_OF_OBJECTS),
         };
         has_form && self.is_in_namespace(&asked, is_chosen)
     }
@@ -81,7 +85,7 @@ impl<'a> BareOutput<'a> {
     fn is_free_text(&self) -> bool {
         let shows_objects =
             !self.own.pods.is_empty() || !self.own.nodes.is_empty() || !self.own.others.is_empty() || !self.own.events.is_empty();
-        self.is_unread() || self.is_all(&["log"]) || self.has_any(&["log"]) && !shows_objects
+        !self.has_any(&FORMS_OF_OBJECTS) || self.has_any(&["log"]) && !shows_objects
     }
 
     fn has_names(&self, asked: &KubectlCommand) -> bool {

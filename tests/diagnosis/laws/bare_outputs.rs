@@ -43,7 +43,7 @@ fn the_output_of_a_suggested_command_needs_no_command_line() {
         let examined = bare.examine("more", Box::new(output.clone().into_bytes()), &Screen::default());
         match &examined {
             Some(Examined::Output(commands)) if !commands.is_empty() => {
-                bare.add_output("more", Box::new(output.into_bytes()), &commands[0])
+                bare.add_output("more", Box::new(output.into_bytes()), &commands[0]);
             }
             _ => bare.add("more", Box::new(output.into_bytes())),
         }
