@@ -81,12 +81,12 @@ fn by_objects(seen: &[Observed], open: &BTreeMap<u32, Vec<(&Kind, &str)>>) -> BT
 
 /// Gives the remaining open parts the namespace of the other outputs without `-n`, unless those disagree.
 fn share(found: &mut BTreeMap<u32, String>, open: &[u32], seen: &[Observed], parts: &Parts) {
-    let mut revealed: BTreeMap<Group, BTreeSet<String>> = BTreeMap::new();
+    let mut revealed: BTreeMap<Group<'_>, BTreeSet<String>> = BTreeMap::new();
     let printed = seen.iter().filter_map(|observed| Some((observed.part, printed_namespace(&observed.what)?)));
     for (part, namespace) in printed.chain(found.iter().map(|(part, namespace)| (*part, namespace.as_str()))) {
         let Some(group) = parts.get(part).and_then(Group::of) else { continue };
         // Without its command, an output of kube-system most likely had `-n`.
-        if group == Group::Typed || (namespace != SYSTEM && found.contains_key(&part)) {
+        if matches!(group, Group::Typed(_)) || (namespace != SYSTEM && found.contains_key(&part)) {
             let namespaces = revealed.entry(group).or_default();
             if !namespaces.contains(namespace) {
                 namespaces.insert(namespace.to_owned());
@@ -103,15 +103,15 @@ fn share(found: &mut BTreeMap<u32, String>, open: &[u32], seen: &[Observed], par
 
 /// Outputs that are of one namespace.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Group {
-    /// kubectl has read them without `-n` or `-A`.
-    Typed,
+enum Group<'a> {
+    /// kubectl has read them without `-n` or `-A`, in this context.
+    Typed(Option<&'a str>),
     /// The tables without a command in one paste or file, such as those of `kubectl get all`.
     Bare(SourceId),
 }
 
-impl Group {
-    fn of(part: &Part) -> Option<Self> {
+impl<'a> Group<'a> {
+    fn of(part: &'a Part) -> Option<Self> {
         let context = &part.context;
         if context.typed.text.is_empty() {
             return Some(Self::Bare(part.first.source));
@@ -121,21 +121,18 @@ impl Group {
         let is_read =
             command.is_kubectl() && matches!(command.verb.as_str(), "get" | "describe" | "top" | "events") && !command.has("filename");
         let is_namespaced = context.asked.resources.iter().all(|resource| Kind::parse(resource).namespaced() != Some(false));
-        (is_read && is_namespaced && context.namespace().is_none() && !context.asked.all_namespaces).then_some(Self::Typed)
+        (is_read && is_namespaced && context.namespace().is_none() && !context.asked.all_namespaces)
+            .then_some(Self::Typed(context.asked.context.as_deref()))
     }
 }
 
 fn printed_namespace(what: &Observation) -> Option<&str> {
-    match what {
-        Observation::Listing(list) => {
-            if let Reach::Namespace(name) = &list.reach {
-                Some(name)
-            } else {
-                None
-            }
-        }
-        _ => what.object()?.namespace.as_deref(),
+    if let Observation::Listing(list) = what
+        && let Reach::Namespace(name) = &list.reach
+    {
+        return Some(name);
     }
+    what.object()?.namespace.as_deref()
 }
 
 fn only<'a>(mut namespaces: impl Iterator<Item = &'a str>) -> Option<&'a str> {

@@ -124,7 +124,7 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
     Ok(Some((Analysis::new(run, result, options.older), answers)))
 }
 
-/// Examines a paste in the light of the inputs before it. Of several files, one that is usable is enough.
+/// Examines a paste, for which the worker needs the report on the inputs before it. Of several files, one that is usable is enough.
 async fn examine(app: &App, paste: &[u32], screen: &Screen, is_current: impl Fn() -> bool) -> Result<Option<Examined>, Fault> {
     let (client, inputs) = (&app.services.client, &app.state.inputs);
     let (earlier, further) = inputs.split_at(inputs.iter().take_while(|input| !paste.contains(&input.id)).count());

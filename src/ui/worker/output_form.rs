@@ -46,7 +46,9 @@ impl<'a> BareOutput<'a> {
         }
         let is_of_node = self.own.logs.iter().any(|log| log.is_of_node_service()) || !self.own.provenance.units.is_empty();
         let has_form = match (line.program.as_str(), asked.verb.as_str()) {
-            (_, "logs") => self.is_free_text() && !is_of_node && self.text.starts_with("[pod/") == line.has("prefix"),
+            (_, "logs") => {
+                self.is_free_text() && !is_of_node && self.text.lines().any(|own| own.starts_with("[pod/")) == line.has("prefix")
+            }
             (_, "describe") => {
                 self.is_all(&["describe"]) && self.has_kinds(&asked) && (!self.text.contains("Name:") || self.has_names(&asked))
             }

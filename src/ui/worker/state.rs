@@ -134,7 +134,7 @@ impl WorkerState {
         self.session.add_output(name, origin, command);
     }
 
-    /// What a further input is, in the light of the present ones.
+    /// Examines a further input without adding it. `None` before the first analysis.
     pub fn examine(&self, name: &str, origin: Box<dyn Origin>, screen: &Screen) -> Option<Examined> {
         Some(examine(&self.session, self.report.as_ref()?, name, origin, screen))
     }

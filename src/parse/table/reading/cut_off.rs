@@ -33,8 +33,9 @@ impl TableReading {
 
     /// Whether a row without AGE ends with the beginning of a status that is no fault.
     fn ends_inside_value(&self, text: &str) -> bool {
-        let last = self.cutter.columns.last().and_then(|column| self.cutter.at(&column.name, text, &self.cells)).unwrap_or_default();
-        self.cells.len() > 1 && !last.is_empty() && GOOD_STATUSES.iter().any(|status| status.len() > last.len() && status.starts_with(last))
+        let column = self.cutter.columns.last().filter(|column| "STATUS".starts_with(&column.name));
+        let Some(last) = column.and_then(|column| self.cutter.at(&column.name, text, &self.cells)) else { return false };
+        !last.is_empty() && GOOD_STATUSES.iter().any(|status| status.len() > last.len() && status.starts_with(last))
     }
 
     /// Whether a table of pods ends before their status, and perhaps inside their names.
