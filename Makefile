@@ -10,7 +10,7 @@ PORT ?= 8080
 REPORTER ?= spec
 STEP := scripts/step.sh
 IN_ORDER = MAKEFLAGS= make REPORTER=$(REPORTER) --no-print-directory
-HOST := --locked --workspace --exclude bindgen-driver --no-default-features --features porthole/cli
+HOST := --locked --workspace --exclude bindgen-driver --no-default-features --features porthole/cli,porthole/web
 # `bench` has no tests, and selecting it builds the library once more.
 TESTED := $(HOST) --exclude bench
 # Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
@@ -40,7 +40,7 @@ TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
 PROGRAM := $(TARGET)/program/porthole
 LINUX_TARGET := $(shell uname -m)-unknown-linux-musl
 
-.PHONY: help serve dev page dist program archive reproducible check rule test test-all ci bench screenshot start-screen docs licences api-fields drains lab lab-score core fmt lint browser build-tools lint-tools test-tools engine-tools
+.PHONY: help serve dev page dist program archive reproducible check rule test test-all ci bench screenshot start-screen docs licences api-fields drains lab lab-score fmt lint browser build-tools lint-tools test-tools engine-tools
 
 help: ## lists the targets
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -93,9 +93,6 @@ ci: export CARGO_INCREMENTAL := 0
 ci: export CARGO_PROFILE_DEV_CODEGEN_UNITS := 4
 ci: ## every check: `make test-all` on the release page, then lints, docs, installation, Firefox and WebKit
 	@scripts/summary.sh $(MAKE) all-checks
-
-core: ## the quick tests of the library alone, without the terminal program
-	@$(RUST_TESTS) --locked --no-default-features --features internal --lib --tests -- $(SKIP)
 
 browser: test-tools $(TESTED_PAGE) ## builds the page and runs its tests in Chromium (FILE=share for tests/browser/share.test.mjs alone)
 	@$(MAKE) chromium-tests $(if $(FILE),CHROMIUM_TESTS=tests/browser/$(FILE).test.mjs)

@@ -3,16 +3,13 @@
 //! No command requests Secrets, not even their names. The metadata that kubectl downloads for a table includes the annotation
 //! `last-applied-configuration`, which holds the values of a Secret that was created with `kubectl apply`.
 
-#[cfg(feature = "internal")]
 pub(crate) mod chain;
 pub mod follow_up;
 pub(crate) mod kuberc;
 pub(crate) mod logs;
-#[cfg(feature = "internal")]
 pub(crate) mod other_kinds;
 pub mod query;
 pub mod resources;
 pub mod script;
-#[cfg(feature = "internal")]
 pub(crate) mod table;
 pub mod transcript;

@@ -13,7 +13,6 @@ pub mod inspection;
 pub(crate) mod journey;
 pub mod overview;
 pub mod panel;
-#[cfg(any(feature = "web", test))]
 pub(crate) mod purpose;
 pub mod reference;
 pub mod words;

@@ -16,7 +16,6 @@ pub mod edge_purposes;
 pub mod file_name;
 pub mod handbook;
 pub mod json;
-#[cfg(feature = "internal")]
 pub(crate) mod json_text;
 pub mod lesson;
 pub mod line;
@@ -25,12 +24,12 @@ pub mod mermaid;
 pub(crate) mod next_step;
 pub mod outline;
 pub(crate) mod past_incident;
+pub mod picture;
 pub(crate) mod proof;
+pub mod shared_comparison;
 pub(crate) mod short;
-#[cfg(feature = "internal")]
 pub(crate) mod short_comparison;
 pub mod summary;
-#[cfg_attr(not(feature = "internal"), expect(dead_code, reason = "only the programs paint"))]
 pub(crate) mod svg;
 pub mod telling;
 pub mod text;

@@ -16,12 +16,17 @@ pub use crate::export::compose::headlines::{closing_line, headlines};
 pub use crate::export::compose::object::{object_blocks, object_of_line};
 pub use crate::export::json::handbook::{explanation_json, rules_json};
 pub use crate::export::json_text::json_text;
+pub use crate::export::picture::poster::Poster;
+pub use crate::export::picture::simulated::simulated;
+pub use crate::export::picture::steps::markdown_map;
+pub use crate::export::shared_comparison::{second_side, shared_sides};
 pub use crate::export::short_comparison::short_comparison;
 pub use crate::ingest::link_format::saved_page::PAGE_SLOT;
 pub use crate::ingest::link_format::saved_page::is_page;
 pub use crate::layout::diagram::connections::draw as draw_connections;
 pub use crate::layout::scene::face::{Face, Format, Head, Symbol};
 pub use crate::link::cover::{Cover, CoverDraft, MAX_NOTE_CHARS};
+pub use crate::link::headline::with_headline;
 pub use crate::link::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
 pub use crate::link::message::{FoundLink, find_link};
 pub use crate::link::outgoing::Outgoing;
@@ -32,11 +37,6 @@ pub use crate::link::redacted::Redacted;
 pub use crate::model::calls::{calls, references};
 pub use crate::model::remarks::unread_kinds_remark;
 pub use crate::teach::lesson::short_class::short_class;
-pub use crate::ui::diagram::poster::Poster;
-pub use crate::ui::diagram::simulated::simulated;
-pub use crate::ui::diagram::steps::markdown_map;
-pub use crate::ui::share::comparison::{second_side, shared_sides};
-pub use crate::ui::share::headline::with_headline;
 
 /// Adds a file that the user has named, so that it is read whatever its type.
 pub fn add_named(session: &mut crate::session::Session, name: &str, origin: Box<dyn crate::ingest::origin::Origin>) {

@@ -99,6 +99,7 @@ pub mod teach; // lessons, drills, the gallery and the examples
 #[doc(hidden)]
 pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
 
+#[cfg(feature = "web")]
 #[doc(hidden)]
 pub mod ui; // the page and its worker
 

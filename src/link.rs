@@ -7,14 +7,12 @@ pub(crate) mod cover;
 mod draft;
 mod excerpt;
 mod facts;
-#[cfg(feature = "internal")]
+pub mod headline;
 pub(crate) mod incoming;
-#[cfg(feature = "internal")]
 pub(crate) mod message;
 pub mod names;
 pub mod notes;
 pub(crate) mod outgoing;
-#[cfg(feature = "internal")]
 pub(crate) mod page_url;
 pub mod qr;
 pub(crate) mod quotes;

@@ -9,7 +9,6 @@ mod alert;
 pub(crate) mod application;
 pub mod autoscaler;
 pub mod build;
-#[cfg(feature = "internal")]
 pub(crate) mod calls;
 pub mod change;
 pub(crate) mod client;

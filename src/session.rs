@@ -136,7 +136,6 @@ impl Session {
     }
 
     /// Like [`Self::add_origin`], for a file that is read whatever its type.
-    #[cfg(any(feature = "internal", test))]
     pub(crate) fn add_named(&mut self, name: &str, origin: Box<dyn Origin>) {
         self.inputs.push(Input { name: name.to_owned(), origin, is_named: true, has_added_command: false });
     }
@@ -264,7 +263,6 @@ impl Session {
     }
 
     /// Whether the memory limit leaves room to verify a link, which holds several models and copies of the text at a time.
-    #[cfg(feature = "internal")]
     pub(crate) fn has_room_for_sharing(&self) -> bool {
         const MODELS: usize = 4;
         self.used_memory.saturating_mul(MODELS) <= self.max_memory()

@@ -28,21 +28,25 @@
 //! # Conventions
 //!
 //! Views only read the state and send messages. Effects are hooks that observe the state and act on the browser. A view without
-//! state of its own is a plain function, not a Yew component. Modules that need no browser are also compiled without the `web`
-//! feature, so that the native tests cover them.
+//! state of its own is a plain function, not a Yew component. The native tests compile all of it, and run what needs no browser.
 //!
 //! The page is one file with a classic script, because browsers block modules, `fetch` and module workers on `file://`. The worker
 //! runs the same WebAssembly and keeps the report. The page receives a summary and a scene at once, and fetches details and lines
 //! on demand. Cancelling an analysis terminates the worker.
 
+pub mod app;
 pub mod compare;
+pub mod context;
 pub mod diagram;
 pub mod drill;
+pub mod icons;
+pub(crate) mod ids;
 pub mod incidents;
 pub mod input;
 pub mod inspector;
 pub mod lesson;
 pub mod lines;
+mod logs;
 pub mod reference;
 pub mod route;
 pub mod saved;
@@ -56,14 +60,3 @@ pub mod theme;
 pub mod whatif;
 pub mod widgets;
 pub mod worker;
-
-#[cfg(feature = "web")]
-pub mod app;
-#[cfg(feature = "web")]
-pub mod context;
-#[cfg(feature = "web")]
-pub mod icons;
-#[cfg(feature = "web")]
-pub(crate) mod ids;
-#[cfg(any(feature = "web", test))]
-mod logs;

@@ -23,5 +23,4 @@ mod released;
 mod sharing;
 mod simulation;
 mod teaching;
-#[cfg(feature = "cli")]
 mod terminal;

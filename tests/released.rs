@@ -19,7 +19,6 @@ use porthole::teach::drill::Drill;
 use porthole::ui::saved::session_file;
 use serde_json::{Map, Value, json};
 
-#[cfg(feature = "cli")]
 mod calls;
 mod library;
 

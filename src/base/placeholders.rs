@@ -8,7 +8,6 @@ thread_local! {
 }
 
 /// Runs a function with placeholders for all words that this thread renders.
-#[cfg(feature = "internal")]
 pub fn with_placeholders<T>(run: impl FnOnce() -> T) -> T {
     IS_ON.set(true);
     let result = run();

@@ -6,7 +6,6 @@ pub(super) const NO_LABELS: &str = "--show-labels=false";
 pub(super) const ONE_NAMESPACE: &str = "--all-namespaces=false";
 
 /// The options to add to a query. They change nothing without a kuberc, so they are not recorded.
-#[cfg(feature = "internal")]
 pub fn kuberc_overrides(query: &crate::collect::query::Query) -> &'static [&'static str] {
     let arguments = query.arguments();
     let has = |word: &str| arguments.iter().any(|argument| argument == word);

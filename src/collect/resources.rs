@@ -54,7 +54,6 @@ impl Resource {
     }
 
     /// The custom resources with a kind, which several API groups may define. Secrets have no group.
-    #[cfg(feature = "internal")]
     pub(super) fn custom(api_resources: &str, kind: &str) -> Vec<Self> {
         use crate::base::kind::stem_of;
         let served =
@@ -63,7 +62,6 @@ impl Resource {
     }
 
     /// The custom resources that [`Self::wanted`] leaves out.
-    #[cfg(feature = "internal")]
     pub(super) fn unlisted(api_resources: &str) -> Vec<Self> {
         /// The first words of the API groups in `k8s.io` that every API server has. Others, such as the Gateway API, are installed.
         const OWN_GROUPS: &str = "admissionregistration apiextensions apiregistration authentication authorization certificates \

@@ -3,7 +3,6 @@
 
 pub(crate) mod assistant;
 mod background;
-#[cfg(feature = "internal")]
 pub(crate) mod headlines;
 mod next;
 pub(crate) mod object;

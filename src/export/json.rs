@@ -1,7 +1,6 @@
 //! [`Report`] → JSON for programs, schema 1. Fields may be added, but never changed.
 
 pub mod compared;
-#[cfg(feature = "internal")]
 pub(crate) mod handbook;
 mod observations;
 mod schema;

@@ -22,7 +22,6 @@ pub mod timeline;
 pub mod tree;
 
 use crate::base::i18n::Lang;
-#[cfg(feature = "web")]
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::{content, is_ground, part_classes};
@@ -31,11 +30,9 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::scene::{Part, Scene};
 
 /// The diagram's style sheet. Its first rule defines the colours of the light theme.
-#[cfg(feature = "internal")]
 const STYLE: &str = include_str!("../../styles/diagram.css");
 
 /// The rules of the style sheet that a file needs, with the colours filled in. Most viewers outside a browser do not know variables.
-#[cfg(feature = "internal")]
 pub(crate) fn light_style() -> String {
     let is_needed = |line: &&str| {
         line.starts_with('.') && line.contains(".dg-") && ![":hover", ":has(", "position:"].iter().any(|of_page| line.contains(of_page))
@@ -52,7 +49,6 @@ pub(crate) fn light_style() -> String {
 }
 
 /// The document. `view` is its `viewBox` (empty for the whole scene), and `style` is the CSS to embed.
-#[cfg(feature = "web")]
 pub fn document(scene: &Scene, view: &str, style: &str, lang: Lang) -> String {
     let whole = format!("0 0 {} {}", tenths(scene.size.w), tenths(scene.size.h));
     let view = if view.is_empty() { &whole } else { view };

@@ -16,7 +16,6 @@ pub struct Canvas {
 }
 
 impl Canvas {
-    #[cfg(feature = "web")]
     pub(crate) fn of_parts(parts: Vec<Part>) -> Self {
         Self { parts, edges: Vec::new() }
     }

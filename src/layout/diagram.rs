@@ -9,7 +9,6 @@ pub(crate) mod arrivals;
 mod backends;
 mod card;
 pub(crate) mod chips;
-#[cfg(any(feature = "internal", test))]
 pub(crate) mod connections;
 mod control;
 mod fit;
@@ -18,7 +17,6 @@ mod generic;
 mod ghost;
 mod hosts;
 mod incident_lines;
-#[cfg(feature = "web")]
 pub(crate) mod journey;
 pub(crate) mod level;
 pub(crate) mod machines;
@@ -139,7 +137,6 @@ pub(crate) fn detailed_request(report: &Report, request: &LayoutRequest) -> Diag
 }
 
 /// The picture for a file. The architecture is drawn at the level on which the page opens.
-#[cfg(feature = "internal")]
 pub(crate) fn for_file(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
         Picture::Architecture => draw(report, &diagram_request(request)),

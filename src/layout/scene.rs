@@ -85,7 +85,6 @@ impl Part {
     }
 
     /// Whether a click unfolds or folds it.
-    #[cfg(feature = "web")]
     pub(crate) fn is_fold(&self) -> bool {
         matches!(self.captions.last(), Some(Caption::Fold(_)))
     }
@@ -234,7 +233,6 @@ impl Edge {
     }
 
     /// What to select in order to see its proof.
-    #[cfg(feature = "web")]
     pub(crate) fn proof(&self) -> Option<&PartId> {
         if let Some(Caption::Reference { proof, .. }) = &self.purpose { proof.as_deref() } else { None }
     }

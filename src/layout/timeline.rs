@@ -5,7 +5,6 @@ mod axis;
 mod lanes;
 mod marks;
 mod signs;
-#[cfg(feature = "internal")]
 pub(crate) mod strip;
 
 use crate::base::time::Stamp;

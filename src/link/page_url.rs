@@ -15,7 +15,6 @@ pub fn page_url(typed: &str) -> Result<String, Phrase> {
 }
 
 /// Whether only the machine itself can open an address.
-#[cfg(any(feature = "web", test))]
 pub(crate) fn is_loopback(url: &str) -> bool {
     let authority = url.split('/').nth(2).unwrap_or_default();
     let host = match authority.strip_prefix('[') {

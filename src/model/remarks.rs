@@ -76,7 +76,6 @@ impl RequestCount {
 }
 
 /// The lines that name these kinds in the text of a collection.
-#[cfg(feature = "internal")]
 pub fn unread_kinds_remark(kinds: &[String]) -> String {
     const KINDS_PER_LINE: usize = 8;
     kinds.chunks(KINDS_PER_LINE).map(|some| [REMARK, UNREAD_KINDS, &some.join(", "), "\n"].concat()).collect()

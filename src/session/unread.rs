@@ -30,7 +30,6 @@ pub(super) fn unrendered(sources: &[SourceReport], first: u32) -> Vec<Unrendered
 }
 
 /// Whether charts or overlays were skipped, and nothing else was understood.
-#[cfg(feature = "internal")]
 pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
     let mut formats = sources.iter().flat_map(|source| &source.blocks).map(|block| block.format.as_str());
     formats.clone().any(|format| format == UNRENDERED)

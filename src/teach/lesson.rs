@@ -98,7 +98,6 @@ impl Step {
     }
 
     /// Whether its answers are the steps of its path.
-    #[cfg(feature = "web")]
     pub(crate) fn follows_journey(&self) -> bool {
         self.id.starts_with("follow-")
     }

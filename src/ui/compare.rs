@@ -1,5 +1,4 @@
 //! The comparison of two outputs.
 
 pub mod strings;
-#[cfg(feature = "web")]
 pub mod view;

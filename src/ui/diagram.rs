@@ -1,83 +1,49 @@
 //! The diagram: paints a [`Scene`](crate::layout::scene::Scene) as SVG or on a canvas, with pan, zoom and keyboard navigation.
-//!
-//! The modules that need no browser are also compiled and tested without the `web` feature.
 
+pub(crate) mod badge;
 pub mod beyond;
 pub mod camera;
-pub mod chain;
-pub mod changes;
 pub mod emphasis;
 pub mod entrance;
-pub mod fates;
-pub mod locate;
-pub mod mark;
+pub mod file;
+mod focus;
+pub mod follow;
+mod glide;
+mod keys;
+pub mod legend;
+pub mod minimap;
+pub mod mirror;
+mod nodes;
+mod open_button;
+pub mod overlay;
 pub mod path;
+pub mod picture;
+pub mod pixels;
 pub mod pointer;
-#[cfg(feature = "internal")]
-pub(crate) mod poster;
 pub mod raster;
 pub mod sheet;
-pub(crate) mod simulated;
 pub mod steer;
-pub(crate) mod steps;
-#[cfg(feature = "internal")]
-mod symbols;
-
-#[cfg(feature = "web")]
-pub(crate) mod badge;
-#[cfg(feature = "web")]
-pub mod file;
-#[cfg(feature = "web")]
-mod focus;
-#[cfg(feature = "web")]
-pub mod follow;
-#[cfg(feature = "web")]
-mod glide;
-#[cfg(feature = "web")]
-mod keys;
-#[cfg(feature = "web")]
-pub mod legend;
-#[cfg(feature = "web")]
-pub mod minimap;
-#[cfg(feature = "web")]
-pub mod mirror;
-#[cfg(feature = "web")]
-mod nodes;
-#[cfg(feature = "web")]
-mod open_button;
-#[cfg(feature = "web")]
-pub mod overlay;
-#[cfg(feature = "web")]
-pub mod picture;
-#[cfg(feature = "web")]
-pub mod pixels;
-#[cfg(feature = "web")]
 pub mod still;
-#[cfg(feature = "web")]
 pub mod toolbar;
-#[cfg(feature = "web")]
 pub mod view;
-#[cfg(feature = "web")]
 mod viewport;
 
 #[cfg(test)]
 mod tests;
 
-#[cfg(feature = "web")]
-use {
-    crate::{
-        base::i18n::Lang,
-        export::svg::decimal::tenths,
-        layout::geometry::Size,
-        model::{object_ref::ObjectRef, part::PartId},
-        ui::diagram::{emphasis::Emphasis, sheet::Sheet, view::View},
-        ui::{route::Look, theme::Theme},
-    },
-    yew::prelude::*,
-};
+use crate::base::i18n::Lang;
+use crate::export::svg::decimal::tenths;
+use crate::layout::geometry::Size;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::ui::diagram::emphasis::Emphasis;
+use crate::ui::diagram::sheet::Sheet;
+use crate::ui::diagram::view::View;
+use crate::ui::route::Look;
+use crate::ui::theme::Theme;
+use yew::prelude::*;
 
 /// Properties of [`diagram`].
-#[cfg(feature = "web")]
 #[derive(Properties, PartialEq)]
 pub struct ViewProps {
     pub scene: Sheet,
@@ -102,7 +68,6 @@ pub struct ViewProps {
 }
 
 /// Renders the diagram. A scene of a different size or number of parts resets the component.
-#[cfg(feature = "web")]
 pub fn diagram(props: ViewProps) -> Html {
     let Size { w, h } = props.scene.size;
     // The architecture is laid out again for each size and incident. A constant key preserves the keyboard focus.

@@ -28,7 +28,6 @@ pub const SEARCH_FIELD: &str = "find";
 pub(crate) const VERDICT: &str = "verdict";
 
 /// The headline with its answer.
-#[cfg(feature = "web")]
 pub(crate) const ANSWER: &str = "open-answer";
 
 /// The current moment of a what-if.

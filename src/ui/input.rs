@@ -57,7 +57,6 @@ pub fn human_size(bytes: u64) -> String {
 }
 
 /// Formats progress in one unit, which only the total shows: `12` and `147 MB`.
-#[cfg(feature = "web")]
 pub(crate) fn size_range(part: u64, whole: u64) -> (String, String) {
     let (unit, name) = if whole >= 2_000_000 { (1_000_000, "MB") } else { (1_000, "KB") };
     ((part / unit).to_string(), format!("{} {name}", whole / unit))

@@ -2,5 +2,4 @@
 
 pub(crate) mod reader;
 mod rows;
-#[cfg(feature = "web")]
 pub(crate) mod view;

@@ -152,7 +152,6 @@ pub struct AppState {
     /// The text that was copied last. If it is a command, the next paste is probably its output.
     pub asked: Option<Rc<str>>,
     /// Whether the last paste was a command without its output.
-    #[cfg(feature = "web")]
     pub has_pasted_command: bool,
     /// The outcome of the last export.
     pub exported: Option<Phrase>,
@@ -239,9 +238,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::TakeFor(input, command) => next.take_for(input, command),
         Msg::FieldUsed(command) => (next.asked, next.pastes.is_from_field) = (Some(command), true),
         Msg::Typed(text) => next.typed = text,
-        #[cfg(feature = "web")]
         Msg::CommandPasted(inputs) if next.inputs.is_empty() || next.drill.is_some() => next.offer(inputs),
-        #[cfg(feature = "web")]
         Msg::CommandPasted(_) => (next.has_pasted_command, next.overlay) = (true, None),
         Msg::Keep(msg) => next.update_saved(msg),
         Msg::Compare(inputs) => next.compare(inputs),
@@ -339,7 +336,6 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         next.offered_link = None;
         next.journey = None;
         (next.revealed, next.shows_only_faults) = (None, false);
-        #[cfg(feature = "web")]
         {
             next.has_pasted_command = false;
         }

@@ -2,5 +2,4 @@
 
 pub mod state;
 pub mod strings;
-#[cfg(feature = "web")]
 pub mod view;

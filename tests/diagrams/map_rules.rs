@@ -8,14 +8,14 @@ use super::drawn::invariants::check_diagram;
 use porthole::base::kind::Kind;
 use porthole::base::order::Map;
 use porthole::diagnose::finding::{Finding, Severity};
+use porthole::export::picture::chain::{Step, places};
+use porthole::export::picture::fates::Fates;
 use porthole::internal::{Format, Symbol, references, simulated};
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
 use porthole::report::Report;
-use porthole::ui::diagram::chain::{Step, places};
-use porthole::ui::diagram::fates::Fates;
 use porthole::whatif::failure::{Failure, What};
 use porthole::whatif::{Fate, course};
 

@@ -58,7 +58,6 @@ fn a_pod_from_a_table_can_be_source_or_target() {
     assert_eq!(reach(&report.cluster, "stock", "cart:80").unwrap().outcome, Outcome::Passes);
 }
 
-#[cfg(feature = "cli")]
 #[test]
 fn the_terminal_program_prints_the_hops() {
     use crate::support::program::{fed, out, run};

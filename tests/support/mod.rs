@@ -3,7 +3,6 @@
 pub mod catalogue;
 pub mod fixture;
 pub mod parallel;
-#[cfg(feature = "cli")]
 pub mod program;
 pub mod prose;
 pub mod rule_inputs;

@@ -24,13 +24,11 @@ impl Fix {
     }
 
     /// Whether the short form leaves out a cause.
-    #[cfg(feature = "web")]
     pub(crate) fn is_cut(&self) -> bool {
         self.open_causes() > MAX_CAUSES
     }
 
     /// Each command to run gets a line of its own.
-    #[cfg(any(test, feature = "web"))]
     pub(crate) fn lines(&self, lang: Lang) -> Vec<FixLine> {
         self.write_lines(lang, 0)
     }

@@ -16,7 +16,6 @@ pub fn rect(class: &'static str, at: Rect, radius: f32) -> Svg {
 }
 
 /// A rectangle grown on all sides.
-#[cfg(feature = "web")]
 pub fn grown(at: Rect, by: f32) -> Rect {
     Rect { x: at.x - by, y: at.y - by, w: at.w + 2.0 * by, h: at.h + 2.0 * by }
 }

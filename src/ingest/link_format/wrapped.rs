@@ -153,7 +153,6 @@ fn cut(payload: &str, of: Option<usize>) -> Flaw {
 }
 
 /// The length of the payload of a link, from its first characters.
-#[cfg(feature = "internal")]
 pub(crate) fn declared_length(payload: &str) -> Option<usize> {
     let (mark, _) = payload.split_once('.')?;
     match Payload::marked(payload.get(..mark.len() + 9)?, mark) {

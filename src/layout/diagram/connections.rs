@@ -175,7 +175,6 @@ const CONNECTIONS: [(End, End, Text, Text); 13] = [
 pub(crate) struct Connection<'a> {
     /// The parts at its ends, if both are drawn.
     pub ends: Option<(&'a Part, &'a Part)>,
-    #[cfg_attr(not(any(feature = "web", test)), expect(dead_code, reason = "only the inspector shows it"))]
     pub sentence: Text,
     /// What in the text shows it; `None` for general knowledge.
     pub proof: Option<Text>,

@@ -104,7 +104,6 @@ impl Level {
     }
 
     /// The level that a part of this one opens into.
-    #[cfg(feature = "web")]
     pub(crate) fn below(&self, part: &Part) -> Option<Self> {
         let level = match (&part.id, part.shape) {
             (id @ PartId::Group { .. }, Shape::Band) if part.parent.is_some() => Self::of_chip(id)?,

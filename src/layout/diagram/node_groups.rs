@@ -27,7 +27,6 @@ pub(crate) fn chip(grouping: Grouping) -> PartId {
 }
 
 /// The groupings for which the text has values. That by role is the ordinary node level.
-#[cfg(feature = "web")]
 pub(crate) fn available(cluster: &Cluster) -> Vec<Grouping> {
     let has_values = |grouping: &Grouping| {
         let values: std::collections::BTreeSet<String> = cluster.nodes.keys().map(|name| value(cluster, name, *grouping)).collect();

@@ -3,11 +3,11 @@
 use yew::{Html, html};
 
 use crate::base::i18n::Lang;
+use crate::export::picture::mark::Mark;
 use crate::export::svg::shapes::{rect, text_at};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
 use crate::layout::scene::{Part, Shape};
-use crate::ui::diagram::mark::Mark;
 use crate::ui::widgets::severity::trend_class;
 
 const SIZE: f32 = 12.6;

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use crate::base::order::Set;
+use crate::export::picture::chain::Step;
+use crate::export::picture::changes::Marks;
 use crate::layout::scene::{Edge, Health, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::ui::diagram::chain::Step;
-use crate::ui::diagram::changes::Marks;
 
 /// What to highlight. Everything else is dimmed, unless there is nothing to highlight.
 #[derive(Clone, Debug, Default)]

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::kind::Kind;
+use crate::export::picture::locate::{Located, locate};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::entrance::first_camera;
 use crate::ui::diagram::focus::element;
-use crate::ui::diagram::locate::{Located, locate};
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::widgets::scroll::scroll_above_inspector;
 

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use crate::base::i18n::{Lang, Text};
+use crate::export::picture::symbols::{notation, symbols};
 use crate::export::svg::tree::Svg;
 use crate::layout::scene::Scene;
 use crate::text;
 use crate::ui::diagram::sheet::Sheet;
-use crate::ui::diagram::symbols::{notation, symbols};
 
 #[derive(PartialEq, Properties)]
 pub struct LegendProps {

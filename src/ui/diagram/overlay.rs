@@ -7,6 +7,8 @@ use crate::base::visible::reveal_for_page;
 use crate::explain::purpose::purpose;
 use crate::export::captions::caption_text;
 use crate::export::edge_purposes::line;
+use crate::export::picture::chain::{RADIUS, Step, arrows, number, numbers};
+use crate::export::picture::locate::Located;
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::{health, label};
 use crate::export::svg::shapes::{circle, n, path, text_at};
@@ -17,8 +19,6 @@ use crate::model::part::PartId;
 use crate::phrase;
 use crate::ui::diagram::beyond::{Beyond, beyond, is_fault};
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::chain::{RADIUS, Step, arrows, number, numbers};
-use crate::ui::diagram::locate::Located;
 use crate::ui::diagram::steer::Direction;
 
 /// The offset at which most of a lane's name has scrolled out of view.
@@ -89,7 +89,7 @@ pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera:
     if places.is_empty() {
         return Html::default();
     }
-    let at = numbers(scene, places, camera);
+    let at = numbers(scene, places, camera.corner, camera.scale);
     // The architecture already has edges.
     let arrows = if scene.is_fitted() { Vec::new() } else { arrows(steps, places) };
     let arrow = |(from, to): (usize, usize)| Some(path("dg-chain-line", curve(*at.get(from)?, *at.get(to)?)?));

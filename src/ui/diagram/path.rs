@@ -35,19 +35,16 @@ pub fn lines(scene: &Scene, part: usize) -> Vec<usize> {
 }
 
 /// For each part, whether a card touches it: the card itself, the ends of its [`lines`], and what is inside or around these.
-#[cfg(any(feature = "web", test))]
 pub(super) fn touched(scene: &Scene, card: usize) -> Vec<bool> {
     let edges = lines(scene, card).into_iter().filter_map(|at| scene.edges.get(at));
     with_surroundings(scene, &edges.flat_map(|it| [&it.from, &it.to]).chain(scene.parts.get(card).map(|it| &it.id)).collect::<Vec<_>>())
 }
 
 /// For each part, whether it is at an end of these edges, or inside or around such a part.
-#[cfg(feature = "web")]
 pub(super) fn ends_of(scene: &Scene, edges: &[crate::layout::scene::Edge]) -> Vec<bool> {
     with_surroundings(scene, &edges.iter().flat_map(|it| [&it.from, &it.to]).collect::<Vec<_>>())
 }
 
-#[cfg(any(feature = "web", test))]
 fn with_surroundings(scene: &Scene, ids: &[&PartId]) -> Vec<bool> {
     let own: Vec<usize> = (0..).zip(&scene.parts).filter(|(_, it)| ids.contains(&&it.id)).map(|(at, _)| at).collect();
     (0..scene.parts.len()).map(|at| own.iter().any(|it| *it == at || is_inside(scene, *it, at) || is_inside(scene, at, *it))).collect()

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::Lang;
 use crate::explain::purpose::purpose;
+use crate::export::picture::locate::Located;
 use crate::export::svg::edge::edge_in;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::is_ground;
@@ -16,7 +17,6 @@ use crate::layout::geometry::Rect;
 use crate::layout::scene::{Edge, Format, Part, Shape};
 use crate::ui::diagram::badge;
 use crate::ui::diagram::emphasis::Emphasis;
-use crate::ui::diagram::locate::Located;
 use crate::ui::diagram::path::{ends_of, lines, touched};
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::route::part_word;

@@ -3,6 +3,7 @@
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, classes, html};
 
 use crate::base::i18n::Lang;
+use crate::export::picture::changes::Marks;
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::edge::edge_in;
 use crate::export::svg::labels::label;
@@ -13,7 +14,6 @@ use crate::layout::scene::{Edge, Part, Scene};
 use crate::model::part::PartId;
 use crate::text;
 use crate::ui::diagram::badge;
-use crate::ui::diagram::changes::Marks;
 
 const HIDDEN: &str = "is-hidden";
 

@@ -9,11 +9,8 @@ pub const AFTER: Text = text!("New evidence", "新的依据");
 pub const YES: Text = text!("Yes", "是");
 pub const NO: Text = text!("No", "否");
 
-#[cfg(feature = "web")]
 pub(crate) const NARROWED: Text = text!("changes the advice", "建议已更新");
-#[cfg(feature = "web")]
 pub(crate) const CHECKED: Text = text!("checked; the answer stands", "已检查，结论不变");
-#[cfg(feature = "web")]
 pub(crate) const CHANGED: Text = text!("changes the answer", "结论已改变");
 
 /// Shown in the trail after a question that the user answered.

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::export::picture::changes::Marks;
 use crate::layout::canvas::Canvas;
 use crate::layout::geometry::{Point, Size};
 use crate::layout::scene::{Scene, Shape};
 use crate::ui::context::App;
-use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::still::still;
 use crate::ui::widgets::scroll::page_scrolls;
 

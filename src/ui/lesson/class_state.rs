@@ -163,7 +163,6 @@ impl AppState {
 
     /// The diagram for the board; `None` until one has been laid out for the board's size. While the next step loads, the
     /// previous diagram stays, so that the board does not flicker.
-    #[cfg_attr(not(any(feature = "web", test)), expect(dead_code, reason = "only the page paints"))]
     pub(crate) fn board_scene(&self) -> Option<&Scene> {
         let (request, sheet) = self.told.diagram.as_ref()?;
         (self.room == Some((request.width, request.height))).then_some(&*sheet.0)
@@ -220,7 +219,6 @@ impl AppState {
     }
 
     /// The class on the screen. An address can open one before there is a cluster, and it then waits for a paste.
-    #[cfg(feature = "web")]
     pub(super) fn shown_class(&self) -> Option<&Class> {
         let has_cluster = !self.inputs.is_empty() && self.analysis.as_ref().is_none_or(|analysis| analysis.brief.understood());
         self.class.as_ref().filter(|_| has_cluster)

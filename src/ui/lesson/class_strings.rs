@@ -26,23 +26,15 @@ pub const MISTAKE: Text = text!("Common mistake", "常见误答");
 pub const POINT_AT: Text = text!("Point at", "指给学员看");
 
 pub(super) const OUTLINE: Text = text!("Outline", "大纲");
-#[cfg(feature = "web")]
 pub(super) const OUTLINE_HOW: Text =
     text!("Click a step to open it. Uncheck a step to leave it out.", "点击某一步即可打开；取消勾选即可跳过。");
-#[cfg(feature = "web")]
 pub(super) const SHORT: Text = text!("Short class", "精简课程");
-#[cfg(feature = "web")]
 pub(crate) const FULL: Text = text!("Full class", "完整课程");
-#[cfg(feature = "web")]
 pub(super) const LEFT_OUT: Text = text!("This step is left out", "这一步已跳过");
-#[cfg(feature = "web")]
 pub(super) const RESUME: Text = text!("Resume the class", "继续上课");
-#[cfg(feature = "web")]
 pub(super) const RESTART: Text = text!("Start again", "从头开始");
 
-#[cfg(feature = "web")]
 pub(crate) const BACK_TO_CLASS: Text = text!("Back to the class", "返回课堂");
-#[cfg(feature = "web")]
 pub(super) const STATE_HIDDEN: Text = text!("The class has not revealed its state yet.", "课程还没有揭示它的状态。");
 
 pub const SECOND_SCREEN: Text = text!("Second screen", "第二块屏幕");
@@ -69,17 +61,14 @@ pub fn more_rows(n: u32) -> Phrase {
 }
 
 /// The name of a step's checkbox in the outline.
-#[cfg(feature = "web")]
 pub(super) fn include(title: &Phrase) -> Phrase {
     phrase!("Include: {title}", "讲这一步：{title}", title = title)
 }
 
-#[cfg(feature = "web")]
 pub(super) fn stopped_at(title: &Phrase) -> Phrase {
     phrase!("Current step: {title}", "当前步骤：{title}", title = title)
 }
 
-#[cfg(feature = "web")]
 pub(super) fn duration(minutes: u32) -> Phrase {
     phrase!("{minutes} min", "{minutes} 分钟", minutes = minutes)
 }

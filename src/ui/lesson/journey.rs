@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::base::visible::reveal_for_page;
 use crate::explain::journey::{Actor, Hop, Journey, Subject};
+use crate::export::picture::changes::Marks;
 use crate::export::svg::parts::content;
 use crate::layout::diagram::journey::{draw, part_of};
 use crate::layout::scene::Part;
@@ -11,7 +12,6 @@ use crate::model::part::PartId;
 use crate::teach::lesson::Step;
 use crate::text;
 use crate::ui::context::App;
-use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::still::still_with;
 use crate::ui::lesson::class_card::selection;
 use crate::ui::lesson::class_strings;

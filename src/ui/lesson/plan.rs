@@ -90,7 +90,6 @@ impl Plan {
 }
 
 /// The planned duration of some steps.
-#[cfg(feature = "web")]
 pub(super) fn minutes(chosen: &[(usize, &Step)]) -> u32 {
     chosen.iter().map(|(_, step)| step.notes.minutes).sum()
 }

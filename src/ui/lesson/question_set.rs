@@ -50,7 +50,6 @@ impl QuestionSet {
     }
 
     /// The set with one question picked, or no longer picked.
-    #[cfg(any(feature = "web", test))]
     pub(super) fn toggled(mut self, at: usize) -> Self {
         if self.picked.contains(&at) {
             self.picked.retain(|picked| *picked != at);
@@ -61,7 +60,6 @@ impl QuestionSet {
     }
 
     /// The questions to ask, with their indices. If the cluster has none of the picked ones, all are asked.
-    #[cfg(any(feature = "web", test))]
     pub(super) fn asked<'a, T>(&self, questions: &'a [T]) -> Vec<(usize, &'a T)> {
         let asks_all = self.picked.iter().all(|at| *at >= questions.len());
         questions.iter().enumerate().filter(|(at, _)| asks_all || self.picked.contains(at)).collect()

@@ -40,11 +40,9 @@ pub const KEY: Text = text!("Answer key", "答案（讲师用）");
 pub const NOTES_FOR: Text = text!("Teaching notes", "讲师备注");
 pub const OUTPUTS: Text = text!("Output for these questions", "作答所需的输出");
 
-#[cfg(feature = "web")]
 pub(super) const PICK_HOW: Text =
     text!("Check the questions to ask. The link and the printouts then have only those.", "勾选要布置的题目，链接和打印件就只包含这些题。");
 
-#[cfg(feature = "web")]
 pub(super) fn pick(asked: usize, all: usize) -> Phrase {
     phrase!("Pick questions ({asked} of {all})", "挑选题目（{asked}/{all}）", asked = asked, all = all)
 }

@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::export::file_name::file_name;
+use crate::export::picture::poster::Poster;
 use crate::ingest::link_format::wrapped::file_of_link;
 use crate::layout::diagram::{DiagramRequest, diagram_request};
 use crate::layout::request::LayoutRequest;
@@ -16,7 +17,6 @@ use crate::link::outgoing::contents::{MAX_INCIDENTS, Scope};
 use crate::redact::aliases::HideOptions;
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
-use crate::ui::diagram::poster::Poster;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::share::export_strings as strings;
 use crate::ui::share::homework;

@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use crate::diagnose::incident::Incident;
+use crate::export::picture::chain::places;
 use crate::export::words;
 use crate::layout::geometry::Point;
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::chain::places;
 use crate::ui::diagram::file::scene_elements;
 use crate::ui::diagram::legend::legend;
 use crate::ui::diagram::overlay::chain;

@@ -54,7 +54,6 @@ pub fn reading(inputs: usize, size: &str) -> Phrase {
 }
 
 /// `12 of 147 MB`.
-#[cfg(feature = "web")]
 pub(crate) fn bytes_read(read: &str, total: &str) -> Phrase {
     phrase!("{read} of {total}", "已读取 {read} / {total}", read = read, total = total)
 }

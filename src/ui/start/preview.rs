@@ -7,11 +7,11 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
+use crate::export::picture::changes::Marks;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::scene::Scene;
 use crate::teach::examples::PREVIEW;
 use crate::ui::context::App;
-use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::still::still;
 use crate::ui::input::Origin;
 use crate::ui::start::strings as start;

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
+use crate::export::shared_comparison::second_side;
 use crate::ingest::link_format::Payload;
 use crate::link::contents::NAME;
 use crate::link::cover::Cover;
@@ -16,7 +17,6 @@ use crate::ui::context::App;
 use crate::ui::drill::effects::play_payload;
 use crate::ui::input::{Input, Origin};
 use crate::ui::route::Route;
-use crate::ui::share::comparison::second_side;
 use crate::ui::share::homework;
 use crate::ui::state::Overlay;
 use crate::ui::state::msg::{Msg, Opened};

@@ -52,14 +52,11 @@ pub const COLLECT_COMMAND: Text = text!("the collection command", "收集命令"
 pub const PREVIEW: Text = text!("Example: the pods and manifests of a bookshop", "示例：一家网上书店的 Pod 和清单");
 pub const PREVIEW_OPEN: Text = text!("Explore", "查看详情");
 pub const EXAMPLES: Text = text!("No output handy? Try an example", "手边没有输出？打开一个示例");
-#[cfg(feature = "web")]
 pub(super) const CLASS_TITLE: Text = text!("Learn how a cluster works", "了解集群的工作原理");
-#[cfg(feature = "web")]
 pub(super) const CLASS_WHY: Text = text!(
     "A class of about 45 minutes builds the diagram step by step. Take it alone, or teach it with a projector.",
     "一堂约 45 分钟的课，逐步画出集群的架构图。可以自学，也可以投影授课。"
 );
-#[cfg(feature = "web")]
 pub(crate) const CLASS: Text = text!("Start the class", "开始上课");
 pub const COMMANDS: Text = text!("What to run and paste", "执行这些命令，再粘贴输出");
 pub const COMMANDS_WHY: Text = text!("Start with any one. Together they give the full picture.", "任意一条都可以开始，合在一起最完整。");

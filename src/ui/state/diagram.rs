@@ -35,7 +35,6 @@ fn as_toggled(chip: PartId) -> PartId {
     }
 }
 
-#[cfg(feature = "web")]
 impl crate::ui::route::Route {
     /// The level that the user has chosen.
     pub(crate) fn level(&self) -> Option<Level> {
@@ -59,7 +58,6 @@ impl AppState {
     }
 
     /// The level that the selected part opens into. In a lesson, a click answers a question instead.
-    #[cfg(feature = "web")]
     pub(crate) fn level_below_selected(&self) -> Option<Level> {
         let selected = self.selected.as_ref().filter(|_| self.view != View::Lesson)?;
         self.level()?.below(self.scene()?.parts.iter().find(|part| part.id == *selected)?)

@@ -84,7 +84,6 @@ impl AppState {
     }
 
     /// The short form of the open incident.
-    #[cfg(feature = "web")]
     pub(crate) fn short_answer(&self) -> Option<crate::export::short::ShortAnswer<'_>> {
         let (diagnosis, (_, incident)) = (&self.analysis.as_ref()?.brief.diagnosis, self.shown_incident()?);
         crate::export::short::ShortAnswer::new(diagnosis, incident, self.next_step())

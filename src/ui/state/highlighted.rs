@@ -36,9 +36,8 @@ impl AppState {
     }
 
     /// For each step of an incident, its number in the diagram, if it has a card there. Without that diagram, all steps are numbered.
-    #[cfg(feature = "web")]
     pub(crate) fn step_numbers(&self, incident: usize) -> Vec<Option<usize>> {
-        use crate::ui::diagram::chain::{number, places};
+        use crate::export::picture::chain::{number, places};
         let steps = self.analysis.as_ref().map(|analysis| analysis.chain(incident)).unwrap_or_default();
         let is_drawn = self.picture().is_some() && self.emphasis().steps == steps;
         match self.scene().filter(|_| is_drawn).map(|scene| places(&scene, &steps)) {

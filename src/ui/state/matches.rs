@@ -10,7 +10,6 @@ use crate::ui::state::AppState;
 
 impl AppState {
     /// The first matches: those whose name has the query, and among these the workloads and nodes before their pods and Services.
-    #[cfg(feature = "web")]
     pub(crate) fn best_matches(&self, limit: usize) -> Vec<ObjectRef> {
         let Some((found, query)) = self.found().zip(self.query()) else { return Vec::new() };
         let order = |id: &ObjectRef| {

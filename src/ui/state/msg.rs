@@ -37,7 +37,6 @@ pub enum Msg {
     /// Output was pasted, dropped or chosen.
     Offered(Vec<Input>),
     /// A command was pasted in place of its output.
-    #[cfg(feature = "web")]
     CommandPasted(Vec<Input>),
     /// A shared diagnosis replaces all inputs.
     Opened(Box<Opened>),

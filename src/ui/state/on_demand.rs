@@ -97,7 +97,6 @@ impl AppState {
     }
 
     /// Whether the stage has its first picture. The worker answers in order, so work that can wait is requested only after that.
-    #[cfg(feature = "web")]
     pub(crate) fn has_drawn(&self) -> bool {
         let is_covered = self.drill.is_some() || self.class.is_some();
         let has_stage = !is_covered && self.analysis.as_ref().is_some_and(|analysis| analysis.brief.understood());

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use crate::base::kind::Kind;
 
+use crate::export::picture::changes::Marks;
+use crate::export::picture::fates::Fates;
 use crate::model::object_ref::ObjectRef;
-use crate::ui::diagram::changes::Marks;
-use crate::ui::diagram::fates::Fates;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 use crate::whatif::failure::Failure;

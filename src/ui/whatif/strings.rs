@@ -11,7 +11,6 @@ pub const NONE: Text = text!(
     "None found among the control plane, DNS, ingress and storage. Node failures are checked for the pods whose node is shown, as with `-o wide`.",
     "控制平面、DNS、入口和存储中未发现。节点故障只针对显示了所在节点的 Pod 进行检查，例如 `-o wide` 的输出。"
 );
-#[cfg(feature = "web")]
 pub(super) const UNRANKED: Text = text!(
     "Not checked: this text has no complete list of pods, or too many nodes. Run `porthole whatif` on the full output to find single points of failure.",
     "未检查：这份文本没有完整的 Pod 列表，或节点过多。请对完整输出执行 `porthole whatif` 来查找单点故障。"
@@ -30,7 +29,6 @@ pub const NEXT: Text = text!("Next step", "下一步");
 pub const CLOCK: Text = text!("Time since failure", "故障后的时间");
 pub const MOMENTS: Text = text!("What happens", "会发生什么");
 pub const ACT: Text = text!("Action needed", "需要处理");
-#[cfg(feature = "web")]
 pub(crate) const PLACEMENT: Text =
     text!("The scheduler chooses the nodes. The diagram shows one possible placement.", "实际节点由调度器决定。图中只是一种可能的分布。");
 pub const WORKS: Text = text!("Still works", "仍然正常");

@@ -6,13 +6,13 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
+use crate::link::headline::{MAX_MAIL_LEN, MAX_QR_LEN};
 use crate::link::page_url::{is_loopback, page_url};
 use crate::link::qr::qr;
 use crate::link::{COMFORTABLE, MOST};
 use crate::ui::context::{App, storage};
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;
-use crate::ui::share::headline::{MAX_MAIL_LEN, MAX_QR_LEN};
 use crate::ui::share::strings as share;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;

@@ -3,7 +3,6 @@
 use crate::ingest::origin::Origin;
 use crate::redact::masks::Masks;
 use crate::teach::drill::player::Player;
-#[cfg(feature = "web")]
 use crate::teach::lesson::journeys::journey;
 use crate::ui::worker::protocol::{Request, Response, decode, encode};
 use crate::ui::worker::state::{WorkerState, sample};
@@ -82,9 +81,7 @@ impl Handler {
             Request::MaskCounts => Some(Response::MaskCounts(state.mask_counts())),
             Request::Json { lang } => state.json(lang).map(Response::Text),
             Request::Sharing(request) => state.answer_sharing(&request),
-            #[cfg(feature = "web")]
             Request::Log(request) => state.log_page(&request).map(Response::Log),
-            #[cfg(feature = "web")]
             Request::Journey(subject, failures) => {
                 state.report.as_ref().map(|report| Response::Journey(journey(report, subject, &failures)))
             }

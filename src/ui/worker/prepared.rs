@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::export::shared_comparison::{shared_sides, with_second_side};
 use crate::ingest::link_format::Payload;
 use crate::link::cover::CoverDraft;
 use crate::link::names::{aliases, aliases_in_order};
@@ -10,7 +11,6 @@ use crate::link::outgoing::contents::Scope;
 use crate::redact::aliases::Aliases;
 use crate::report::Report;
 use crate::teach::lesson::questions;
-use crate::ui::share::comparison::{shared_sides, with_second_side};
 use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::sharing::Sharing;
 use crate::ui::worker::state::WorkerState;

@@ -108,9 +108,7 @@ pub enum Request {
         command: String,
     },
     Sharing(SharingRequest),
-    #[cfg(feature = "web")]
     Log(crate::ui::logs::reader::PageRequest),
-    #[cfg(feature = "web")]
     Journey(crate::explain::journey::Subject, Vec<Failure>),
 }
 
@@ -144,9 +142,7 @@ pub enum Response<'a> {
     OpenedDrill(Opened),
     DrillReply(Reply),
     Completions(Vec<String>),
-    #[cfg(feature = "web")]
     Log(crate::ui::logs::reader::Page),
-    #[cfg(feature = "web")]
     Journey(crate::explain::journey::Journey),
     Picture(Box<SharedPicture>),
 }

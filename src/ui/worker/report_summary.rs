@@ -11,7 +11,6 @@ use crate::compare::comparison::Comparison;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::follow_up::Round;
 use crate::diagnose::glance::incident_age;
-#[cfg(feature = "web")]
 use crate::diagnose::moments::{self, KeyMoment};
 use crate::diagnose::search::Search;
 use crate::explain::overview::{Fact, overview, properties};
@@ -53,15 +52,12 @@ pub struct ReportSummary<'a> {
     /// Whether the cluster has no nodes and no pods.
     pub empty: bool,
     /// Whether the text names any node.
-    #[cfg(feature = "web")]
     pub has_nodes: bool,
     /// The properties by which its nodes differ.
-    #[cfg(feature = "web")]
     pub groupings: Vec<crate::layout::request::Grouping>,
     /// The minimum age in seconds of each of the first incidents, if the text shows it.
     pub incident_ages: Vec<Option<i64>>,
     /// The key moments of the same incidents.
-    #[cfg(feature = "web")]
     pub(crate) moments: Vec<Vec<KeyMoment>>,
     /// The newest time in the text, in UTC.
     pub newest_time: Option<String>,
@@ -90,13 +86,10 @@ impl<'a> ReportSummary<'a> {
             is_unranked,
             weak: if is_unranked { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
-            #[cfg(feature = "web")]
             groupings: crate::layout::diagram::node_groups::available(&report.cluster),
-            #[cfg(feature = "web")]
             has_nodes: !report.cluster.nodes.is_empty()
                 || !report.cluster.topology.control_plane.is_empty()
                 || report.cluster.pods.values().any(|pod| pod.node.is_some()),
-            #[cfg(feature = "web")]
             moments: dated.clone().map(|incident| moments::of_open(&report.cluster, &report.diagnosis, incident)).collect(),
             incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
             newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),

@@ -28,7 +28,6 @@ use crate::report::Report;
 use crate::session::Session;
 use crate::teach::lesson::{Question, Step, questions, steps};
 use crate::ui::lesson::excerpts::{Excerpt, excerpts};
-#[cfg(feature = "web")]
 use crate::ui::logs::reader::{Page, PageRequest, Reader};
 use crate::ui::route::parse_part;
 use crate::ui::worker::comparison::OtherSide;
@@ -65,7 +64,6 @@ pub struct WorkerState {
     masked: OnceCell<MaskedCopy>,
     pictures: RefCell<Pictures>,
     /// The open log.
-    #[cfg(feature = "web")]
     log: Option<Reader>,
     /// Receives the bytes read and the total size.
     on_progress: Option<fn(u64, u64) -> ControlFlow<()>>,
@@ -160,7 +158,6 @@ impl WorkerState {
                 report
             }
         };
-        #[cfg(feature = "web")]
         self.log.take();
         self.table.close();
         let report = match &mut self.other_side {
@@ -313,7 +310,6 @@ impl WorkerState {
         self.session_of(source).lines(source, from, to).into_iter().map(truncate_for_display).collect()
     }
 
-    #[cfg(feature = "web")]
     pub(super) fn log_page(&mut self, request: &PageRequest) -> Option<Page> {
         let cluster = &self.report.as_ref()?.cluster;
         let mut reader =

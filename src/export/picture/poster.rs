@@ -8,6 +8,10 @@ use crate::export::captions::caption_text;
 use crate::export::clean::printable;
 use crate::export::drawio::drawio;
 use crate::export::mermaid::mermaid;
+use crate::export::picture::chain::{RADIUS, Step, number, numbers, places};
+use crate::export::picture::changes::Marks;
+use crate::export::picture::steps::{circled, number_parts, steps};
+use crate::export::picture::symbols::symbols;
 use crate::export::svg::labels::health;
 use crate::export::svg::shapes::{circle, n, rect, text, text_at, text_to};
 use crate::export::svg::tree::{Svg, svg};
@@ -21,11 +25,6 @@ use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::model::query::pods::list_names;
 use crate::phrase;
-use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::chain::{RADIUS, Step, number, numbers, places};
-use crate::ui::diagram::changes::Marks;
-use crate::ui::diagram::steps::{circled, number_parts, steps};
-use crate::ui::diagram::symbols::symbols;
 
 const MARGIN: f32 = 24.0;
 /// The width of a poster whose scene is narrower.
@@ -89,7 +88,6 @@ impl Poster {
     }
 
     /// Makes it the picture of a comparison. `is_older` says that its scene is the earlier side.
-    #[cfg(feature = "web")]
     pub(crate) fn show_changes(&mut self, comparison: &crate::compare::comparison::Comparison, is_older: bool) {
         let side = if is_older { phrase!("Before", "之前") } else { phrase!("After", "之后") };
         let title = printable(&comparison.headline.get(self.lang).replace('`', ""), MAX_TEXT_CHARS);
@@ -98,7 +96,6 @@ impl Poster {
     }
 
     /// Leaves only the product's name above the diagram.
-    #[cfg(feature = "web")]
     pub(crate) fn remove_answer(&mut self) {
         (self.texts, self.steps, self.health) = (vec!["Porthole".to_owned()], Vec::new(), Health::Ok);
         self.marks = Marks::default();
@@ -127,7 +124,7 @@ impl Poster {
             write(&mut y, "dg-step-words", 3.0 * RADIUS, TEXT_COLUMN, sentence);
             y += 2.0;
         }
-        let centres = numbers(scene, &places, Camera { corner: Point { x: -MARGIN, y: -top }, scale: 1.0, window: scene.size });
+        let centres = numbers(scene, &places, Point { x: -MARGIN, y: -top }, 1.0);
         markers.extend(places.iter().zip(centres).map(|((step, _), at)| marker(number(&places, *step), at)));
         for (part, mark) in scene.parts.iter().filter_map(|part| Some((part, self.marks.mark_of(part)?))) {
             markers.push(text_to("dg-step-words", MARGIN + part.rect.right() - 6.0, top + part.rect.y - 3.0, mark.label(self.lang)));

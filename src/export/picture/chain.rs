@@ -2,18 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::export::picture::locate::Located;
 use crate::layout::diagram::chips::heading_rect;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Drawn, Format, Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::locate::Located;
 
 /// Maximum number of markers for one step, which may cover hundreds of similar pods.
 const MAX_MARKERS: usize = 6;
 /// The findings of one step that are looked for in a scene.
-pub(super) const MAX_TRIED: usize = 4 * MAX_MARKERS;
+pub(crate) const MAX_TRIED: usize = 4 * MAX_MARKERS;
 /// Radius of a number's circle, in pixels.
 pub const RADIUS: f32 = 11.0;
 /// How far a number moves down to leave the heading above its part readable.
@@ -92,8 +91,9 @@ fn all_of(scene: &Scene, objects: &[ObjectRef]) -> Option<Located> {
     parts.min_by_key(|(_, it)| it.objects.len()).map(|(part, _)| Located { part, cell: None })
 }
 
-/// The centres of the numbers, in pixels. Each is at the upper left corner of its part, shifted sideways to avoid overlaps.
-pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Vec<Point> {
+/// The centres of the numbers, in pixels from the scene point `corner`. Each is at the upper left of its part, shifted sideways to avoid
+/// overlaps.
+pub fn numbers(scene: &Scene, places: &[(usize, Located)], corner: Point, scale: f32) -> Vec<Point> {
     let mut taken: Vec<Point> = Vec::new();
     for (_, located) in places {
         let rect = located.rect(scene).unwrap_or_default();
@@ -106,7 +106,7 @@ pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Ve
             None if covers_heading(scene, rect.x, rect.y) => (rect.x - 4.0, rect.y + BELOW_HEADING),
             _ => (rect.x, rect.y),
         };
-        let mut at = Point { x: (x - camera.corner.x) * camera.scale, y: (y - camera.corner.y) * camera.scale };
+        let mut at = Point { x: (x - corner.x) * scale, y: (y - corner.y) * scale };
         let meets = |at: Point| taken.iter().any(|it| (it.x - at.x).abs() < 2.0 * RADIUS && (it.y - at.y).abs() < 2.0 * RADIUS);
         while meets(at) {
             at.x += 2.0 * RADIUS + 1.0;
@@ -165,7 +165,6 @@ mod tests {
     use super::*;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
-    use crate::layout::geometry::Size;
     use crate::layout::scene::{Cells, Health, Shape};
 
     fn pod(name: &str) -> ObjectRef {
@@ -223,7 +222,7 @@ mod tests {
         let scene = scene();
         let places = places(&scene, &steps);
         assert_eq!(places.len(), MAX_MARKERS);
-        let numbers = numbers(&scene, &places, Camera::fit(scene.size, Size { w: 300.0, h: 200.0 }));
+        let numbers = numbers(&scene, &places, Point { x: 0.0, y: 0.0 }, 1.0);
         for (i, a) in numbers.iter().enumerate() {
             assert!(numbers.iter().skip(i + 1).all(|b| (a.x - b.x).abs() >= 2.0 * RADIUS || (a.y - b.y).abs() >= 2.0 * RADIUS));
         }

@@ -6,6 +6,7 @@ use crate::diagnose::chain_steps::effect_groups;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::export::captions::caption_text;
 use crate::export::mermaid::mermaid;
+use crate::export::picture::chain::{MAX_TRIED, Step, number, places};
 use crate::export::short::says_impact;
 use crate::layout::diagram::{DiagramRequest, diagram_request, draw};
 use crate::layout::request::LayoutRequest;
@@ -13,7 +14,6 @@ use crate::layout::scene::{Caption, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 use crate::text;
-use crate::ui::diagram::chain::{MAX_TRIED, Step, number, places};
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;
@@ -67,7 +67,7 @@ pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
 }
 
 /// Puts the numbers of the steps before the names of their parts, for formats without markers.
-pub(super) fn number_parts(scene: &mut Scene, steps: &[Step], lang: Lang) {
+pub(crate) fn number_parts(scene: &mut Scene, steps: &[Step], lang: Lang) {
     let places = places(scene, steps);
     for (step, place) in places.iter().rev() {
         if let Some(title) = scene.parts.get_mut(place.part).and_then(|it| it.captions.first_mut()) {
@@ -77,7 +77,7 @@ pub(super) fn number_parts(scene: &mut Scene, steps: &[Step], lang: Lang) {
 }
 
 /// A number in a circle, or a dash for a step without one. Unicode has those up to 20.
-pub(super) fn circled(number: Option<usize>) -> String {
+pub(crate) fn circled(number: Option<usize>) -> String {
     let Some(number) = number else { return "–".to_owned() };
     ('①'..='⑳').nth(number.saturating_sub(1)).map_or_else(|| number.to_string(), String::from)
 }

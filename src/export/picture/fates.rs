@@ -7,13 +7,13 @@ use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::order::SharedSort;
 use crate::compare::comparison::Trend;
+use crate::export::picture::mark::Mark;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::scene::Part;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::phrase;
 use crate::text;
-use crate::ui::diagram::mark::Mark;
 use crate::whatif::{Course, Fate};
 
 /// The fate of each affected object.
@@ -28,8 +28,8 @@ pub struct Fates {
     halted: bool,
     /// The Services, callers and routes that fail while one of the pods behind them does.
     affected: BTreeSet<ObjectRef>,
-    pub(super) etcd_members_left: Option<u32>,
-    pub(super) is_kubectl_lost: bool,
+    pub(crate) etcd_members_left: Option<u32>,
+    pub(crate) is_kubectl_lost: bool,
 }
 
 impl Fates {
@@ -107,7 +107,7 @@ impl Fates {
     }
 
     /// Whether a part still runs, but cannot do its work.
-    pub(super) fn is_stuck(&self, part: &Part) -> bool {
+    pub(crate) fn is_stuck(&self, part: &Part) -> bool {
         part.objects.iter().any(|id| self.of.get(id) == Some(&Fate::Stuck))
     }
 

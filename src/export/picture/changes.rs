@@ -5,13 +5,13 @@ use crate::base::order::SharedSort;
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::recovery::State;
+use crate::export::picture::fates::Fates;
+use crate::export::picture::mark::Mark;
 use crate::layout::scene::{Format, Health, Part, Shape};
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::text;
-use crate::ui::diagram::fates::Fates;
-use crate::ui::diagram::mark::Mark;
 
 /// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -59,21 +59,18 @@ impl Marks {
     }
 
     /// Whether the part still runs in a simulated failure, but cannot do its work.
-    #[cfg(feature = "web")]
     pub(crate) fn is_stuck(&self, part: &Part) -> bool {
         self.fates.is_stuck(part)
     }
 
     /// Whether the part only appears later in a simulated failure. Such a part is not painted.
-    #[cfg_attr(not(any(feature = "web", test)), expect(dead_code, reason = "only the page paints"))]
     pub(crate) fn is_ahead(&self, part: &Part) -> bool {
         self.fates.is_ahead(part)
     }
 
     /// The scene as a simulated failure leaves it; `None` if there is none.
-    #[cfg(feature = "web")]
     pub(crate) fn applied_to(&self, scene: &crate::layout::scene::Scene) -> Option<crate::layout::scene::Scene> {
-        (!self.fates.is_empty()).then(|| crate::ui::diagram::simulated::simulated(scene, &self.fates))
+        (!self.fates.is_empty()).then(|| crate::export::picture::simulated::simulated(scene, &self.fates))
     }
 
     fn find(&self, object: &ObjectRef) -> Option<(Trend, ObjectChange)> {
