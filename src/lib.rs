@@ -43,8 +43,6 @@
 //! # Ok::<(), serde_json::Error>(())
 //! ```
 
-#![cfg_attr(not(feature = "internal"), allow(dead_code, unused_imports, reason = "only the programs use some private items"))]
-
 // The modules follow the pipeline. Their descriptions are plain comments: with a doc comment here, rustdoc would resolve the links in a
 // module's own documentation from the crate root.
 
@@ -102,10 +100,6 @@ pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
 #[cfg(feature = "web")]
 #[doc(hidden)]
 pub mod ui; // the page and its worker
-
-#[cfg(feature = "internal")]
-#[doc(hidden)]
-pub mod internal; // for the terminal program and the tests; not part of any release
 
 #[doc(inline)]
 pub use crate::{

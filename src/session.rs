@@ -79,7 +79,7 @@ pub struct Session {
     repositories: BTreeSet<String>,
     folders_with_documents: BTreeSet<String>,
     /// Replaces the default limit for memory, in bytes.
-    pub(crate) max_memory: Option<usize>,
+    max_memory: Option<usize>,
     /// The estimated size of what was read, in bytes.
     used_memory: usize,
     /// The secrets that are masked wherever they recur.
@@ -112,6 +112,11 @@ impl Session {
     /// An empty session with the same decoder and limits.
     pub fn another(&self) -> Self {
         Self { gb18030: self.gb18030, max_memory: self.max_memory, ..Self::default() }
+    }
+
+    /// Sets how many bytes of memory what is read may take, by its estimate.
+    pub(crate) fn limit_memory(&mut self, bytes: usize) {
+        self.max_memory = Some(bytes);
     }
 
     /// Numbers the sources from `first`, so that their spans do not collide with those of another session.

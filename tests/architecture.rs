@@ -4,7 +4,6 @@ mod diagnosis;
 mod exports;
 mod files;
 mod isolation;
-mod layers;
 mod owners;
 
 /// Fails with all violations at once, one per line.

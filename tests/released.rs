@@ -122,7 +122,7 @@ fn links_and_files_open_whole() {
 fn a_link_keeps_its_note() {
     let cases: Value = serde_json::from_slice(&fs::read("tests/released/b93465e7/shared.json").expect("cases")).expect("JSON");
     let payload = Payload::of_file(cases[1]["link"].as_str().expect("a link").as_bytes()).expect("a payload");
-    let cover = porthole::internal::Cover::read(&payload.notes);
+    let cover = porthole::link::cover::Cover::read(&payload.notes);
     assert_eq!(cover.note, "Please look at this");
 }
 

@@ -27,6 +27,9 @@ use crate::model::object_ref::ObjectRef;
 use crate::report::outputs::Outputs;
 use crate::report::{BlockReport, Report, SourceReport, stop_notices};
 
+/// The JSON Schema of the JSON report. A test compares it with the types.
+pub const REPORT_SCHEMA: &str = include_str!("json/report.schema.json");
+
 /// Longest quoted line: a whole object can be on one line.
 const MAX_QUOTED_CHARS: usize = 2_000;
 

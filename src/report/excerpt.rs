@@ -89,6 +89,11 @@ pub(crate) fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
     counts.reduce(|a: (u64, u64), b| (a.0.saturating_add(b.0), a.1.saturating_add(b.1)))
 }
 
+/// Whether these inputs are the link for some incidents.
+pub(crate) fn is_incident_excerpt(sources: &[SourceReport]) -> bool {
+    Totals::carried_by(sources).is_some()
+}
+
 /// Whether objects were left out before the text was shared, so that counting them would mislead.
 pub(crate) fn is_excerpt(sources: &[SourceReport]) -> bool {
     remarks(sources).next().is_some()

@@ -10,7 +10,7 @@ use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
 use porthole::export::json::json;
 use porthole::export::line::Line;
-use porthole::internal::was_run;
+use porthole::report::outputs::Outputs;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 
@@ -62,8 +62,12 @@ fn after(pastes: &[&str]) -> Shown {
         worker.analyze(AnalysisOptions::default());
     }
     let (result, _) = worker.analyze(AnalysisOptions::default());
-    let steps =
-        result.diagnosis.incidents.iter().take(1).flat_map(|it| next_steps(&result.diagnosis, it, &|it| was_run(&result.sources, it)));
+    let steps = result
+        .diagnosis
+        .incidents
+        .iter()
+        .take(1)
+        .flat_map(|it| next_steps(&result.diagnosis, it, &|it| Outputs::new(&result.sources).was_run(it)));
     Shown {
         next: steps.map(|step| step.command.clone()).collect(),
         outcomes: result.rounds.last().into_iter().flat_map(|round| &round.answers).map(|it| it.outcome).collect(),

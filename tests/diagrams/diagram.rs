@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use porthole::base::i18n::Lang;
-use porthole::internal::Poster;
+use porthole::export::picture::poster::Poster;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::model::part::PartId;

@@ -10,9 +10,11 @@ use porthole::base::order::Map;
 use porthole::diagnose::finding::{Finding, Severity};
 use porthole::export::picture::chain::{Step, places};
 use porthole::export::picture::fates::Fates;
-use porthole::internal::{Format, Symbol, references, simulated};
+use porthole::export::picture::simulated::simulated;
 use porthole::layout::diagram::{DiagramRequest, draw};
+use porthole::layout::scene::face::{Format, Symbol};
 use porthole::layout::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};
+use porthole::model::calls::references;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
 use porthole::report::Report;
@@ -75,7 +77,8 @@ fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
         report.diagnosis.findings.iter().any(|it| names(it, from) && names(it, to))
     };
     let is_reported_call = || {
-        let mut calls = report.diagnosis.findings.iter().filter_map(porthole::internal::failing_call);
+        let mut calls =
+            report.diagnosis.findings.iter().filter_map(|it| it.evidence.marks.as_ref()?.call.as_ref().map(|call| [&call.from, &call.to]));
         calls.any(|[caller, target]| from.objects.contains(caller) && to.objects.contains(target))
     };
     match (&from.id, &to.id) {

@@ -3,10 +3,21 @@
 use std::io::Read;
 use std::path::Path;
 
-use porthole::internal::key_moments;
 use porthole::session::Session;
 
 use crate::support::fixture::Cases;
+use porthole::base::i18n::Phrase;
+use porthole::diagnose::moments::of_open;
+use porthole::layout::timeline::strip::times;
+use porthole::report::Report;
+
+/// The time and the label of each moment in the strip that the page shows first.
+fn key_moments(report: &Report) -> Vec<[Phrase; 2]> {
+    let diagnosis = &report.diagnosis;
+    let open = diagnosis.incidents.first().map(|incident| of_open(&report.cluster, diagnosis, incident));
+    let moments = open.or_else(|| Some(diagnosis.leading_past_incident()?.1.moments.clone())).unwrap_or_default();
+    times(&moments).into_iter().zip(moments).map(|(time, moment)| [time, moment.label]).collect()
+}
 
 fn recording(name: &str) -> String {
     let mut text = String::new();

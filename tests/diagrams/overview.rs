@@ -1,7 +1,8 @@
 //! The cluster level: when a paste opens on it, and where each role is.
 
 use porthole::base::i18n::Lang;
-use porthole::internal::{Poster, draw_connections};
+use porthole::export::picture::poster::Poster;
+use porthole::layout::diagram::connections::draw as draw_connections;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::geometry::Rect;
 use porthole::layout::scene::{Health, Scene, Shape};

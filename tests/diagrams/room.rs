@@ -2,8 +2,8 @@
 
 use porthole::base::i18n::Lang;
 use porthole::export::captions::caption_text;
-use porthole::internal::{Format, Symbol};
 use porthole::layout::diagram::{DiagramRequest, draw};
+use porthole::layout::scene::face::{Format, Symbol};
 use porthole::layout::scene::{Caption, Part, Scene, Shape};
 use porthole::model::part::PartId;
 

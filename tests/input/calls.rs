@@ -3,7 +3,8 @@
 //! The objects of each case in `calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
 
 use crate::support::share;
-use porthole::internal::{Scope, calls};
+use porthole::link::outgoing::contents::Scope;
+use porthole::model::calls::calls;
 use porthole::redact::aliases::HideOptions;
 use porthole::{Report, Session};
 use serde_json::{Value, json};

@@ -40,7 +40,7 @@ fn a_document_is_read_if_it_is_named_or_if_there_is_nothing_else() {
     assert_eq!(read(&[("notes.md", ERROR)]).diagnosis.incidents.len(), 1);
     let mut session = Session::default();
     session.add("ferry/app.yaml", MANIFEST.into());
-    porthole::internal::add_named(&mut session, "docs/faq.md", Box::new(ERROR.as_bytes().to_vec()));
+    session.add_named("docs/faq.md", Box::new(ERROR.as_bytes().to_vec()));
     assert_eq!(session.analyze().diagnosis.incidents.len(), 1);
 }
 

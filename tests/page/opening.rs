@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use porthole::internal::Cover;
+use porthole::link::cover::Cover;
 use porthole::link::notes::Notes;
 use porthole::ui::input::{Input, Origin};
 use porthole::ui::saved::session_file::write;

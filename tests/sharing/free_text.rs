@@ -2,7 +2,8 @@
 
 use crate::support::share;
 use porthole::base::i18n::Lang;
-use porthole::internal::{ASSISTANT_SIZE, Scope, Source, assistant_text};
+use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
+use porthole::link::outgoing::contents::Scope;
 use porthole::link::review::review_text;
 
 use super::link::read;

@@ -4,8 +4,8 @@ use std::sync::Mutex;
 
 use crate::support::parallel;
 use crate::support::share;
-use porthole::internal::Outgoing;
-use porthole::internal::Scope;
+use porthole::link::outgoing::Outgoing;
+use porthole::link::outgoing::contents::Scope;
 
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Finding;
@@ -45,7 +45,7 @@ fn a_received_change_is_never_bare() {
 
 /// The findings and incidents as text, with their evidence lines if `quoted` is set.
 fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
-    let outgoing = porthole::internal::Redacted::new(session, report);
+    let outgoing = porthole::link::redacted::Redacted::new(session, report);
     let report = outgoing.report();
     let quotes = |it: &Finding| it.evidence.iter().map(|it| plain(&outgoing.line_text(it.span).2)).collect::<Vec<_>>();
     let quotes = |it: &Finding| if quoted { quotes(it) } else { Vec::new() };
@@ -58,7 +58,7 @@ fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
 }
 
 fn evidence_lines(session: &Session, report: &Report) -> Vec<String> {
-    let redacted = porthole::internal::Redacted::new(session, report);
+    let redacted = porthole::link::redacted::Redacted::new(session, report);
     let evidence = redacted.report().diagnosis.findings.iter().flat_map(|finding| finding.evidence.iter());
     evidence.map(|line| plain(&redacted.line_text(line.span).2)).collect()
 }

@@ -8,11 +8,12 @@ use porthole::export::captions::caption_text;
 use porthole::export::compose::summary::summary;
 use porthole::export::line::Line;
 use porthole::export::markdown::markdown;
-use porthole::internal::{Scope, is_incident_excerpt};
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
+use porthole::link::outgoing::contents::Scope;
 use porthole::model::part::PartId;
 use porthole::report::Report;
+use porthole::report::excerpt::is_incident_excerpt;
 
 use super::link::{opened, read};
 use crate::support::fixture::Cases;
@@ -55,7 +56,7 @@ fn each_incident_reads_the_same_in_its_link() {
             assert!(shared.payload().link().len() <= CHAT_LENGTH, "{path}: {}", shared.payload().link().len());
             let true_counts = counts(&report);
             assert_eq!(counts(&received).into_iter().find(|it| !true_counts.contains(it)), None, "{path}");
-            excerpts += usize::from(is_incident_excerpt(&received));
+            excerpts += usize::from(is_incident_excerpt(&received.sources));
         }
     }
     assert!(excerpts >= INPUTS.len(), "{excerpts}");

@@ -3,10 +3,10 @@
 use crate::support::share;
 use porthole::base::i18n::Phrase;
 use porthole::base::kind::Kind;
-use porthole::internal::Scope;
-use porthole::internal::{cut_lines, is_incident_excerpt};
 use porthole::link::MOST;
+use porthole::link::outgoing::contents::Scope;
 use porthole::report::Report;
+use porthole::report::excerpt::{cut_lines, is_incident_excerpt};
 use porthole::session::Session;
 
 use super::link::{Inputs, Names, aligned, opened, read};
@@ -55,7 +55,7 @@ fn large(whole: bool) -> Inputs {
 fn a_link_for_a_large_cluster_carries_its_incidents() {
     let (session, report) = read(&large(true));
     let shared = share::link(&session, &report, Scope::Needed);
-    assert!(is_incident_excerpt(shared.report()));
+    assert!(is_incident_excerpt(&shared.report().sources));
     let length = shared.payload().link().len();
     assert!(length <= MOST, "{length} characters");
     let (again, same) = opened(&shared);
@@ -65,14 +65,14 @@ fn a_link_for_a_large_cluster_carries_its_incidents() {
     };
     assert_eq!(quoted(&again, &same), quoted(&session, &report));
     assert_eq!(headlines(&same), headlines(&report));
-    let (kept, all) = cut_lines(&same).expect("the reader is told that lines were left out");
+    let (kept, all) = cut_lines(&same.sources).expect("the reader is told that lines were left out");
     // The workloads on the lost node stay whole, so that their counts are right.
     assert!(kept < 2_500 && all == 8_514, "{kept} of {all}");
     // Omitted pods must not count as missing.
     assert!(!same.cluster.scope.covers_all(&Kind::Pod));
     // The notice survives being shared again.
     let further = share::link(&again, &same, Scope::Needed);
-    assert_eq!(cut_lines(&opened(&further).1), Some((kept, all)));
+    assert_eq!(cut_lines(&opened(&further).1.sources), Some((kept, all)));
 }
 
 /// More outputs of the same cluster: the description of every node, and the Services.
@@ -108,7 +108,7 @@ fn outputs_unrelated_to_the_incidents_do_not_make_the_link_too_long() {
     inputs.extend(more_of_the_large());
     let (session, report) = read(&inputs);
     let shared = share::link(&session, &report, Scope::Needed);
-    assert!(is_incident_excerpt(shared.report()));
+    assert!(is_incident_excerpt(&shared.report().sources));
     let length = shared.payload().link().len();
     assert!(length <= MOST, "{length} characters");
     let same = opened(&shared).1;
@@ -122,6 +122,6 @@ fn a_missing_member_is_still_missing_in_the_link() {
     let missing = |it: &Report| it.diagnosis.findings.iter().any(|it| it.rule == "etcd-member-missing");
     assert!(missing(&report));
     let shared = share::link(&session, &report, Scope::Needed);
-    assert!(is_incident_excerpt(shared.report()));
+    assert!(is_incident_excerpt(&shared.report().sources));
     assert!(missing(&opened(&shared).1));
 }

@@ -2,9 +2,10 @@
 
 use crate::support::share::{self, HIDE_ALL};
 use porthole::ingest::link_format::Payload;
-use porthole::internal::Outgoing;
-use porthole::internal::{CoverDraft, Scope};
+use porthole::link::cover::CoverDraft;
 use porthole::link::names::aliases;
+use porthole::link::outgoing::Outgoing;
+use porthole::link::outgoing::contents::Scope;
 use porthole::link::review::review_text;
 use porthole::redact::aliases::HideOptions;
 use porthole::redact::masks::Masks;

@@ -2,10 +2,12 @@
 
 use porthole::base::i18n::Lang;
 use porthole::ingest::link_format::Payload;
-use porthole::internal::{Contents, CoverDraft, Outgoing, Scope};
 use porthole::link::contents::NAME;
+use porthole::link::cover::CoverDraft;
 use porthole::link::names::aliases;
 use porthole::link::notes::Notes;
+use porthole::link::outgoing::Outgoing;
+use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole::redact::aliases::HideOptions;
 use porthole::report::Report;
 use porthole::session::Session;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use porthole::internal::short_class;
 use porthole::model::part::PartId;
+use porthole::teach::lesson::short_class::short_class;
 use porthole::teach::lesson::{every_question, steps};
 
 use super::lesson::right;

@@ -7,11 +7,11 @@ use porthole::base::i18n::{Lang, Phrase};
 use porthole::explain::panel::explain;
 use porthole::explain::reference::entry::entry;
 use porthole::export::handbook;
-use porthole::internal::short_class;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole::teach::lesson::short_class::short_class;
 use porthole::teach::lesson::{Question, Step, every_question, questions, steps};
 use serde_json::Value;
 

@@ -8,8 +8,9 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::named::Named;
+use porthole::ingest::link_format::saved_page::PAGE_SLOT;
 use porthole::ingest::link_format::wrapped::file_of_link;
-use porthole::internal::{PAGE_SLOT, find_shared};
+use porthole::link::incoming::find_shared;
 use porthole::teach::drill::Drill;
 use serde_json::Value;
 

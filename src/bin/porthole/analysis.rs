@@ -4,9 +4,10 @@ use std::path::PathBuf;
 
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::export::clean::printable;
+use porthole::ingest::link_format::saved_page::is_page;
 use porthole::ingest::link_format::wrapped::is_parcel;
-use porthole::internal::{SHARED_HEAD_LEN, is_page};
 use porthole::link::contents::{NAME, PREFIX};
+use porthole::link::incoming::SHARED_HEAD_LEN;
 use porthole::phrase;
 use porthole::redact::masks::Masks;
 use porthole::report::{Report, stop_notices};
@@ -24,7 +25,7 @@ pub fn session(paths: &[PathBuf], options: &Options) -> Result<Session, Phrase> 
 
 pub fn empty_session(options: &Options) -> Session {
     let mut session = Session::with_gb18030(gb18030::decoder);
-    porthole::internal::limit_memory(&mut session, memory::for_reading(options.max_memory));
+    session.limit_memory(memory::for_reading(options.max_memory));
     session
 }
 
@@ -35,9 +36,9 @@ pub fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
         if let Some(head) = head {
             // The name says that someone else has shared the text. A page in a folder would be skipped.
             let name = if is_page(&head) { NAME.to_owned() } else { [PREFIX, &input.name].concat() };
-            porthole::internal::add_named(&mut session, &name, input.origin);
+            session.add_named(&name, input.origin);
         } else if input.is_named {
-            porthole::internal::add_named(&mut session, &input.name, input.origin);
+            session.add_named(&input.name, input.origin);
         } else {
             session.add_origin(&input.name, input.origin);
         }

@@ -9,13 +9,15 @@ mod process;
 use std::collections::BTreeSet;
 
 use porthole::base::i18n::Phrase;
+use porthole::collect::chain::relatives;
 use porthole::collect::follow_up::follow_ups;
+use porthole::collect::logs::{
+    MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, lines_about_routes, longer_logs, unread_logs,
+};
 use porthole::collect::query::{Namespaces, Query};
 use porthole::collect::resources::{Resource, is_name};
+use porthole::collect::table::table_of;
 use porthole::collect::transcript::{Transcript, command_line};
-use porthole::internal::{
-    MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, lines_about_routes, longer_logs, relatives, table_of, unread_logs,
-};
 use porthole::phrase;
 use porthole::report::Report;
 

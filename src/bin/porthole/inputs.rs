@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use porthole::base::i18n::Phrase;
 use porthole::ingest::origin::Origin;
-use porthole::internal::find_link;
 use porthole::link::contents::NAME;
+use porthole::link::message::find_link;
 use porthole::phrase;
 
 use crate::folder::{Entry, files};

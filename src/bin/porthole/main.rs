@@ -14,6 +14,7 @@ mod inputs;
 mod manual;
 mod mcp;
 mod memory;
+mod namespaces;
 mod options;
 mod origins;
 mod output;

@@ -6,10 +6,10 @@ use anstream::{AutoStream, ColorChoice};
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::base::visible::reveal_for_page;
 use porthole::export::document::Block;
+use porthole::export::json_text::json_text;
 use porthole::export::markdown::markdown;
 use porthole::export::text::{Piece, Tone, screen_text, text};
 use porthole::export::wrap::{columns, wrap};
-use porthole::internal::json_text;
 use porthole::phrase;
 
 use crate::environment::screen_width;

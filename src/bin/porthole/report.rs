@@ -7,22 +7,28 @@ use porthole::catalogue::entries::entry;
 use porthole::diagnose::finding::Severity;
 use porthole::diagnose::rules::RULES;
 use porthole::export::clean::printable;
+use porthole::export::compose::assistant::{Source, assistant_text, size_with_paste};
 use porthole::export::compose::compose;
+use porthole::export::compose::headlines::{closing_line, headlines};
 use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
 use porthole::export::json::json;
 use porthole::export::markdown::markdown;
+use porthole::export::picture::steps::markdown_map;
 use porthole::export::text::{Piece, Tone};
 use porthole::export::words;
-use porthole::internal::{
-    Outgoing, Redacted, Scope, Source, assistant_text, choose_namespace, closing_line, cut_lines, dismissed_notice, has_only_unrendered,
-    headlines, is_incident_excerpt, markdown_map, namespaces, set_sender_note, size_with_paste,
-};
+use porthole::export::words::dismissed_count;
+use porthole::link::outgoing::Outgoing;
+use porthole::link::outgoing::contents::Scope;
+use porthole::link::redacted::Redacted;
 use porthole::phrase;
+use porthole::report::excerpt::{cut_lines, is_incident_excerpt};
 use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
+use porthole::session::unread::has_only_unrendered;
 
 use crate::analysis::analyze_masked;
+use crate::namespaces::{choose_namespace, namespaces};
 use crate::options::{Format, Options};
 use crate::output::{self, notice, print_blocks, print_json, print_pieces, print_report_text};
 use crate::typos::{nearest, with_suggestion};
@@ -40,7 +46,7 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
     }
     let code = exit_code_with_own_dismissals(&mut session, &report, options);
     let printed = print_report_of(&session, &report, outgoing.as_ref(), options);
-    if let Some((kept, all)) = cut_lines(&report).filter(|_| !is_incident_excerpt(&report)) {
+    if let Some((kept, all)) = cut_lines(&report.sources).filter(|_| !is_incident_excerpt(&report.sources)) {
         let excerpt = phrase!(
             "this is an excerpt with {kept} of {all} lines; pods that the incidents do not affect were left out",
             "这是节选：共 {all} 行，只含其中 {kept} 行；与故障无关的 Pod 已略去",
@@ -57,7 +63,7 @@ pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phras
         notice(&problem, options.lang);
         return printed.map(|()| FAILED);
     }
-    if options.fail_on.is_some() && has_only_unrendered(&report) {
+    if options.fail_on.is_some() && has_only_unrendered(&report.sources) {
         for step in report.diagnosis.findings.iter().flat_map(|finding| &finding.next) {
             let advice = phrase!(
                 "nothing was checked; in that folder, run: {render} | {program} diagnose --fail-on {level}",
@@ -132,7 +138,7 @@ fn print(report: &Report, source: &Source<'_>, paste: &[String], options: &Optio
     match options.format {
         Format::Json => {
             let mut document = json(report, lang, &quote);
-            set_sender_note(&mut document, note);
+            document.note = note;
             print_json(&document)
         }
         Format::Text if options.quiet => print_headlines(report, options),
@@ -157,7 +163,7 @@ fn print_note(note: &str, options: &Options) -> Result<(), Phrase> {
 
 /// Lines are not wrapped, so that other programs can count and search them.
 fn print_headlines(report: &Report, options: &Options) -> Result<(), Phrase> {
-    if let Some(dismissed) = dismissed_notice(report) {
+    if let Some(dismissed) = dismissed_count(report.dismissed_count()) {
         notice(&dismissed, options.lang);
     }
     let mut pieces = Vec::new();
@@ -193,7 +199,7 @@ pub fn exit_code(report: &Report, fail_on: Option<Severity>) -> u8 {
         Some(least) if worst >= Some(least) => FOUND,
         Some(Severity::Info | Severity::Warning) if clusters.iter().any(|(_, it)| it.is_inconclusive()) => FAILED,
         // A check must not pass because the fault is in the part that was not read.
-        Some(_) if stop_notices(&report.sources).next().is_some() || has_only_unrendered(report) => FAILED,
+        Some(_) if stop_notices(&report.sources).next().is_some() || has_only_unrendered(&report.sources) => FAILED,
         _ => 0,
     }
 }

@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 
 use porthole::base::i18n::Phrase;
 use porthole::ingest::link_format::Payload;
-use porthole::internal::{Cover, Scope};
+use porthole::link::cover::Cover;
+use porthole::link::outgoing::contents::Scope;
 use porthole::phrase;
 use porthole::report::Report;
 use porthole::session::Session;

@@ -3,8 +3,11 @@
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::export::clean::printable;
 use porthole::ingest::link_format::Payload;
-use porthole::internal::{Contents, CoverDraft, Outgoing, Quote, Scope, has_room_for_sharing};
+use porthole::link::cover::CoverDraft;
 use porthole::link::names::aliases;
+use porthole::link::outgoing::Outgoing;
+use porthole::link::outgoing::contents::{Contents, Scope};
+use porthole::link::quotes::Quote;
 use porthole::phrase;
 use porthole::report::Report;
 use porthole::session::Session;
@@ -50,7 +53,7 @@ pub fn is_for_others(options: &Options) -> bool {
 
 /// Refuses to share an input that would exhaust the memory.
 pub fn outgoing(session: &Session, report: &Report, contents: &Contents) -> Result<Outgoing, Phrase> {
-    if has_room_for_sharing(session) {
+    if session.has_room_for_sharing() {
         return Ok(Outgoing::new(session, report, contents));
     }
     Err(phrase!(

@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use porthole::base::i18n::Lang;
 use porthole::ingest::link_format::Payload;
-use porthole::internal::{Quote, Scope};
 use porthole::layout::diagram::DiagramRequest;
 use porthole::layout::request::{LayoutRequest, Picture};
+use porthole::link::outgoing::contents::Scope;
+use porthole::link::quotes::Quote;
 use porthole::teach::drill::Drill;
 use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};

@@ -2,8 +2,10 @@
 
 use crate::support::share;
 use porthole::base::i18n::{Lang, Phrase};
+use porthole::base::placeholders::with_placeholders;
+use porthole::export::compose::assistant::{MIN_ASSISTANT_SIZE, Source, assistant_text};
+use porthole::export::compose::headlines::headlines;
 use porthole::export::compose::summary::summary;
-use porthole::internal::{MIN_ASSISTANT_SIZE, Source, assistant_text, headlines, with_placeholders};
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;

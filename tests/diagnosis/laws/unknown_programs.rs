@@ -2,8 +2,8 @@
 
 use crate::support::share;
 use porthole::base::i18n::Lang;
-use porthole::internal::Scope;
-use porthole::internal::{ASSISTANT_SIZE, Source, assistant_text};
+use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
+use porthole::link::outgoing::contents::Scope;
 
 use super::outages::{pod, table};
 use super::*;

@@ -10,10 +10,11 @@ use std::thread;
 use std::time::Duration;
 
 use porthole::base::i18n::Phrase;
+use porthole::collect::chain::kept_output;
+use porthole::collect::logs::is_absent;
 use porthole::collect::query::Query;
 use porthole::collect::transcript::Transcript;
 use porthole::export::clean::printable;
-use porthole::internal::{is_absent, kept_output};
 use porthole::{phrase, redact};
 use signal_hook::consts::{SIGINT, SIGTERM};
 

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use porthole::base::i18n::Phrase;
+use porthole::collect::other_kinds::{OtherKinds, kept_states, other_kinds};
 use porthole::collect::query::{Namespaces, Query};
-use porthole::internal::{OtherKinds, kept_states, other_kinds, unread_kinds_remark};
+use porthole::model::remarks::unread_kinds_remark;
 use porthole::phrase;
 
 use super::kubectl::Kubectl;

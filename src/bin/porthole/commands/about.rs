@@ -41,7 +41,7 @@ pub const SCHEMA: Command = Command {
     flags: &[],
     tables: &[],
     examples: &["porthole schema > report.schema.json"],
-    run: |_| print(porthole::internal::REPORT_SCHEMA).map(|()| 0),
+    run: |_| print(porthole::export::json::REPORT_SCHEMA).map(|()| 0),
 };
 
 pub const LICENSES: Command = Command {

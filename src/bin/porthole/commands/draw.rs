@@ -1,8 +1,11 @@
 //! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
 use porthole::base::i18n::Phrase;
-use porthole::internal::{Contents, Poster, Redacted, scene_for_file};
+use porthole::export::picture::poster::Poster;
+use porthole::layout::diagram::for_file;
 use porthole::layout::request::LayoutRequest;
+use porthole::link::outgoing::contents::Contents;
+use porthole::link::redacted::Redacted;
 use porthole::text;
 
 use super::{Command, LARGEST_CLUSTER, PATHS};
@@ -36,7 +39,7 @@ fn draw(options: &Options) -> Result<u8, Phrase> {
     let outgoing = share::outgoing(&session, &report, &Contents::default())?;
     let whole = (!outgoing.has_arrows_of(&report)).then(|| Redacted::new(&session, &report));
     let (code, report) = (exit_code(&report, None), whole.as_ref().map_or(outgoing.report(), Redacted::report));
-    let scene = scene_for_file(report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
+    let scene = for_file(report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
     let time = report.cluster.now.as_ref().map(|it| it.value.utc());
     let poster = Poster::new(scene, &report.diagnosis, Some(0), report.cluster.name.as_deref(), time.as_deref(), options.lang);
     print(&match options.drawing {

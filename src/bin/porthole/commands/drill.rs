@@ -8,7 +8,7 @@ use crate::share;
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;
-use porthole::internal::Scope;
+use porthole::link::outgoing::contents::Scope;
 use porthole::link::review::review_text;
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::exercise::Exercise;

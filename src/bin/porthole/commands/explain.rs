@@ -3,7 +3,7 @@
 use porthole::base::i18n::Phrase;
 use porthole::export::clean::printable;
 use porthole::export::handbook;
-use porthole::internal::{explanation_json, rules_json};
+use porthole::export::json::handbook::{explanation_json, rules_json};
 use porthole::{phrase, text};
 
 use super::{Command, Operands};

@@ -2,7 +2,7 @@
 
 use porthole::base::i18n::Phrase;
 use porthole::export::lesson;
-use porthole::internal::Contents;
+use porthole::link::outgoing::contents::Contents;
 use porthole::teach::lesson::{questions, steps};
 use porthole::text;
 

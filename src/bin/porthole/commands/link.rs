@@ -1,7 +1,10 @@
 //! `porthole link`: the fragment of a link, or the text that the link would carry.
 
 use porthole::base::i18n::{Phrase, thousands};
-use porthole::internal::{MAX_NOTE_CHARS, Scope, page_url, with_headline};
+use porthole::link::cover::MAX_NOTE_CHARS;
+use porthole::link::headline::with_headline;
+use porthole::link::outgoing::contents::Scope;
+use porthole::link::page_url::page_url;
 use porthole::link::review::review_text;
 use porthole::link::{COMFORTABLE, MOST};
 use porthole::{phrase, text};

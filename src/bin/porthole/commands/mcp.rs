@@ -3,7 +3,7 @@
 use std::io;
 
 use porthole::base::i18n::Phrase;
-use porthole::internal::Scope;
+use porthole::link::outgoing::contents::Scope;
 use porthole::{phrase, text};
 
 use super::{Command, LARGEST_CLUSTER, PATHS};

@@ -5,12 +5,14 @@ use std::path::{Path, PathBuf};
 
 use porthole::base::i18n::Phrase;
 use porthole::diagnose::dismissal::Dismissal;
+use porthole::export::shared_comparison::second_side;
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;
 use porthole::ingest::link_format::wrapped::{file_of_link, is_parcel};
-use porthole::internal::second_side;
-use porthole::internal::{Cover, SHARED_HEAD_LEN, find_link, find_shared, may_be_shared};
 use porthole::link::contents::NAME;
+use porthole::link::cover::Cover;
+use porthole::link::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
+use porthole::link::message::find_link;
 use porthole::link::notes::Notes;
 use porthole::session::Session;
 use porthole::teach::drill::parcel::is_drill;

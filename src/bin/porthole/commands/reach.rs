@@ -5,7 +5,7 @@ use porthole::base::span::Span;
 use porthole::diagnose::reach::{self, Hop, Outcome, Reach};
 use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
-use porthole::internal::Outgoing;
+use porthole::link::outgoing::Outgoing;
 use porthole::{phrase, text};
 use serde_json::{Value, json};
 

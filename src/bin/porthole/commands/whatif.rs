@@ -3,7 +3,7 @@
 use crate::share;
 use porthole::base::i18n::Phrase;
 use porthole::export::whatif;
-use porthole::internal::Outgoing;
+use porthole::link::outgoing::Outgoing;
 use porthole::text;
 use porthole::whatif::course;
 use porthole::whatif::failure::read;

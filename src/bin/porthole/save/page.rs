@@ -8,7 +8,7 @@ use std::{env, fs, thread};
 
 use porthole::base::i18n::Phrase;
 use porthole::ingest::link_format::Payload;
-use porthole::internal::PAGE_SLOT;
+use porthole::ingest::link_format::saved_page::PAGE_SLOT;
 use porthole::phrase;
 
 use crate::environment::variable;
