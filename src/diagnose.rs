@@ -1,10 +1,10 @@
 //! [`Cluster`](crate::model::cluster::Cluster) → findings → incidents. This module neither parses text nor draws.
 //!
 //! ```text
-//! read ─▶ collect ─▶ merge ─▶ link ─▶ gate ─▶ rank ─▶ judge ─▶ advise ─▶ render
+//! read ─▶ collect ─▶ merge ─▶ join ─▶ gate ─▶ rank ─▶ judge ─▶ advise ─▶ render
 //! ```
 //! Each stage is a module, and each question is answered in one of them: who wrote a message, what it means and whether it is still true
-//! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what harms nothing (`gate`);
+//! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`join`); what harms nothing (`gate`);
 //! what comes first (`rank`); whether all is well otherwise (`judge`); what to do (`advise`). Sentences come last (`render`).
 //! A stage imports only earlier stages and the shared modules beside them. `recovery` tests the incidents of earlier states.
 //!
@@ -52,9 +52,9 @@ pub mod hanging;
 mod hazard;
 pub mod headline;
 pub mod incident;
+mod join;
 mod judge;
 pub mod kubectl_errors;
-mod link;
 pub(crate) mod marks;
 pub(crate) mod matcher;
 mod merge;
@@ -119,13 +119,13 @@ fn diagnose_state<'a>(
     let mut candidates = merge::merge(&input, candidates, &mut trace);
     merge::failed_reads::set_aside(&mut input, &mut candidates, earlier.iter().filter_map(EarlierIncident::first_line));
     let (mut candidates, mut dismissed) = set_aside(candidates, dismissals);
-    let mut causes = link::link(&input, &candidates);
+    let mut causes = join::join(&input, &candidates);
     let cascades = causes.cascades(&candidates);
     let has_demoted = gate::demote_harmless(&input, &mut candidates, &cascades);
     let (reviewed, outdated) = review(&input, &candidates, earlier);
     let mut candidates = outdated.set_aside(&mut input, candidates);
     if has_demoted || !earlier.is_empty() {
-        causes = link::link(&input, &candidates);
+        causes = join::join(&input, &candidates);
     }
     for at in &causes.probable {
         if let Some(effect) = candidates.get_mut(*at) {

@@ -24,7 +24,7 @@ const METADATA: [&str; 8] =
 /// Endings of the keys under which a status repeats a spec or publishes values.
 const COPIES: [&str; 4] = ["spec", "outputs", "atprovider", "template"];
 
-/// The next links of the chains.
+/// The next references of the chains.
 #[derive(Default)]
 pub struct Relatives {
     pub queries: Vec<Query>,
@@ -60,7 +60,12 @@ fn wanted(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<ObjectRef> {
         let id = &finding.subject;
         all.extend(unseen_dependencies(cluster, id).cloned().chain(unseen_owner(cluster, id)));
         // The list of another kind has only the states of its objects, and not their references.
-        let needed = cluster.graph.links_from(id).iter().filter(|link| link.relation == Relation::DependsOn).map(|link| &link.wanted);
+        let needed = cluster
+            .graph
+            .references_from(id)
+            .iter()
+            .filter(|reference| reference.relation == Relation::DependsOn)
+            .map(|reference| &reference.wanted);
         all.extend(needed.chain([id]).filter(|id| has_only_state(cluster, id)).cloned());
         let reported = statements_about(cluster, id).into_iter().filter_map(|statement| not_found_in(statement.text, id));
         let mut kinds: Vec<&str> = step_kinds(&id.kind).collect();

@@ -45,9 +45,9 @@ pub(super) fn collect(input: &Input<'_>, trace: &mut Trace) -> Vec<Candidate> {
 
 /// A healthy program can report the cause of another object's fault, as an API server does for an expired client certificate.
 fn explains_any(input: &Input<'_>, cause: &Candidate, present: &[Candidate]) -> bool {
-    cause.rule.iter().flat_map(|rule| rule.explains).any(|link| {
-        let mut effects = present.iter().filter(|it| it.is_alarm() && it.id == link.effect);
-        effects.any(|effect| (link.because)(input, cause, effect).is_some())
+    cause.rule.iter().flat_map(|rule| rule.explains).any(|consequence| {
+        let mut effects = present.iter().filter(|it| it.is_alarm() && it.id == consequence.effect);
+        effects.any(|effect| (consequence.because)(input, cause, effect).is_some())
     })
 }
 

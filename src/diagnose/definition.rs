@@ -45,8 +45,8 @@ pub struct Rule {
     /// The entries that it may supersede although they are deeper, because it reads their messages and states their cause itself.
     #[cfg_attr(not(test), expect(dead_code, reason = "a declaration that the test below checks"))]
     pub(crate) restates: &'static [&'static str],
-    /// Special knowledge, such as etcd's quorum. Links within an object, to its owners and to its dependants need no declaration.
-    pub(crate) explains: &'static [Link],
+    /// Special knowledge, such as etcd's quorum. Effects within an object, on its owners and on its dependants need no declaration.
+    pub(crate) explains: &'static [Consequence],
     /// The impact and the alternative causes for an incident whose root is this rule's candidate.
     pub(crate) story: fn(&Input<'_>, root: &Candidate) -> Story,
 }
@@ -93,15 +93,15 @@ type CauseSearch = fn(&Input<'_>, others: &[Candidate]) -> Vec<Candidate>;
 /// Why an effect follows from a cause; `None` if it does not.
 pub(crate) type Because = fn(&Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording>;
 
-/// A causal link: the rule that declares it is the cause.
+/// An effect of the rule that declares it.
 #[derive(Clone, Copy)]
-pub(crate) struct Link {
+pub(crate) struct Consequence {
     /// The id of the effect.
     pub effect: &'static str,
     pub because: Because,
 }
 
-impl Link {
+impl Consequence {
     pub(crate) const fn new(effect: &'static str, because: Because) -> Self {
         Self { effect, because }
     }
@@ -130,9 +130,9 @@ mod tests {
     use crate::diagnose::depth::Depth;
 
     #[test]
-    fn declared_links_are_few_and_name_a_rule_or_an_entry() {
-        let effects: Vec<&str> = RULES.iter().flat_map(|rule| rule.explains).map(|link| link.effect).collect();
-        assert!(effects.len() <= 104, "{} links; can a phase or a need replace some?", effects.len());
+    fn declared_consequences_are_few_and_name_a_rule_or_an_entry() {
+        let effects: Vec<&str> = RULES.iter().flat_map(|rule| rule.explains).map(|consequence| consequence.effect).collect();
+        assert!(effects.len() <= 104, "{} consequences; can a phase or a need replace some?", effects.len());
         for effect in effects {
             assert!(entry(effect).is_some() || RULES.iter().any(|rule| rule.id == effect), "nothing is called {effect}");
         }

@@ -78,7 +78,7 @@ fn store_in(text: &str, meaning: &Meaning) -> Option<String> {
 }
 
 pub(crate) fn of_one(input: &Input<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Wording {
-    // Only the last link of a chain of errors fits a title.
+    // Only the last part of a chain of errors fits a title.
     let value = |name: &str| {
         slot(input, message, chain, meaning, name)
             .or_else(|| if name == "address" && chain.has_tag(Tag::Unreachable) { chain.target.server.map(str::to_owned) } else { None })

@@ -1,7 +1,7 @@
 //! What several rules share, one file for each family of faults.
 
 pub(crate) mod broken_names;
-pub(crate) mod causal_links;
+pub(crate) mod consequences;
 pub(crate) mod container_start;
 pub(crate) mod dns;
 pub(crate) mod duplicate_values;

@@ -236,7 +236,7 @@ impl Finding {
         self.evidence.marks.as_ref().map_or(&[], |marks| &marks.answered_checks)
     }
 
-    /// Whether its link to its cause is merely usual.
+    /// Whether its cause is merely the usual one.
     pub(crate) fn is_possible_effect(&self) -> bool {
         self.evidence.marks.as_ref().is_some_and(|marks| marks.is_possible_effect)
     }

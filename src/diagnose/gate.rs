@@ -1,4 +1,4 @@
-//! After `link`: in a dump or bundle, does a finding harm anything? Every cluster has odd settings, and the harmless ones are notes.
+//! After `join`: in a dump or bundle, does a finding harm anything? Every cluster has odd settings, and the harmless ones are notes.
 //!
 //! What the user chose to paste keeps its severity, and so do failing pods and nodes, lost redundancy and expiry.
 
@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 
 use self::need::Needs;
 use crate::diagnose::families::wiring::is_unchosen;
-use crate::diagnose::link::Cascade;
+use crate::diagnose::join::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::RECENT_SECS;

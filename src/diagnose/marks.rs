@@ -28,7 +28,7 @@ pub(crate) struct Marks {
     pub is_relay: bool,
     /// Whether the text only suggests that it follows from its cause.
     pub is_inferred: bool,
-    /// Whether its link to its cause is merely usual.
+    /// Whether its cause is merely the usual one.
     pub is_possible_effect: bool,
     /// What happens in a few words, if it follows from another finding.
     pub effect_brief: Option<Phrase>,

@@ -6,7 +6,7 @@ pub(crate) use crate::base::pod_status::PodState;
 pub(crate) use crate::catalogue::schema::{Site, Tag};
 pub(crate) use crate::diagnose::candidate::{Candidate, Draft};
 pub(crate) use crate::diagnose::command::{Command, Suggestion, command, namespace_flag};
-pub(crate) use crate::diagnose::definition::{Because, Link, Rule, Story};
+pub(crate) use crate::diagnose::definition::{Because, Consequence, Rule, Story};
 pub(crate) use crate::diagnose::depth::Depth;
 pub(crate) use crate::diagnose::edit::Edit;
 pub(crate) use crate::diagnose::finding::{Confidence, Proof, Severity};

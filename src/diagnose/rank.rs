@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 
 use crate::base::order::Set;
 use crate::diagnose::families::leftovers;
-use crate::diagnose::link::Cascade;
+use crate::diagnose::join::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::usage::Usage;
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
@@ -48,7 +48,7 @@ pub(crate) enum Loss {
 pub(crate) struct Rank {
     /// What runs comes before a manifest that was not applied.
     pub is_live: bool,
-    /// In a paste, a cause comes before a symptom that it could explain, even if nothing proves the link.
+    /// In a paste, a cause comes before a symptom that it could explain, even if nothing proves the reference.
     pub may_explain_others: bool,
     pub severity: Severity,
     pub loss: Loss,
@@ -68,7 +68,7 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
     let graph = &cluster.graph;
     let is_used = |service: &ObjectRef| {
         let is_own = |caller: &ObjectRef| graph.services_of(caller).any(|it| it == service);
-        graph.links_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
+        graph.references_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
     };
     let mostly_failing: Set<&ObjectRef> = outages.iter().filter(|outage| outage.have_most_failed()).map(|outage| outage.subject).collect();
     let all_failing: Set<&ObjectRef> =

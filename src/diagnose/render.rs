@@ -1,7 +1,7 @@
 //! The last stage: turns the results of the other stages into the [`Diagnosis`], with its sentences and its commands as text.
 
 mod brief;
-mod checked_links;
+mod checked_references;
 mod coverage;
 mod dependents;
 pub(crate) mod entry;
@@ -33,9 +33,9 @@ use crate::diagnose::diagnosis::{Diagnosis, Gap};
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::finding::{Confidence, Finding};
+use crate::diagnose::join::{Cascade, Causes};
 use crate::diagnose::judge::Judgement;
 use crate::diagnose::judge::all_clear::Doubt;
-use crate::diagnose::link::{Cascade, Causes};
 use crate::diagnose::rank::Rank;
 use crate::diagnose::read::Input;
 use crate::diagnose::render::owners::Owners;
@@ -150,7 +150,7 @@ fn findings(reasoned: &Reasoned<'_>, names: &[String], subjects: &mut Subjects<'
     let mut findings: Vec<Finding> = candidates.iter().enumerate().map(finding).collect();
     for (cascade, _) in &reasoned.incidents {
         if let Some(own) = findings.get_mut(cascade.root).and_then(Finding::essentials_mut) {
-            own.needs_confirmation = own.is_observed && incident::has_unproved_link(reasoned, cascade);
+            own.needs_confirmation = own.is_observed && incident::has_unproved_cause(reasoned, cascade);
         }
     }
     findings

@@ -109,7 +109,7 @@ impl<'a> Facts<'a> {
 
     fn learn_objects(&mut self, cluster: &'a Cluster) {
         self.names.extend(cluster.names().chain(cluster.graph.external_hosts()).chain(cluster.name.as_deref()));
-        self.names.extend(cluster.graph.links().iter().map(|link| link.wanted.name.as_str()));
+        self.names.extend(cluster.graph.references().iter().map(|link| link.wanted.name.as_str()));
         self.names.extend(cluster.endpoints.iter().map(|endpoint| endpoint.value.host.as_str()));
         for pod in cluster.pods.values() {
             self.names.extend(pod.status.iter().chain(&pod.node).chain(&pod.ip).map(|seen| seen.value.as_str()));

@@ -75,7 +75,7 @@ pub(super) fn whole(report: &Report) -> Vec<String> {
 /// The calls and references that the diagram draws.
 pub(super) fn arrows(report: &Report) -> Vec<String> {
     let mut all = Vec::new();
-    for link in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.graph.links()) {
+    for link in report.clusters().into_iter().flat_map(|(cluster, _)| cluster.graph.references()) {
         let (port, is_resolved) = (link.port.as_ref().and_then(Node::text).unwrap_or_default(), link.state == State::Resolved);
         all.push(format!("{} {} {port} {} {is_resolved}", link.from.name, link.wanted.name, link.targets.len()));
     }

@@ -126,7 +126,7 @@ impl<'a, 'r> Comparer<'a, 'r> {
             let is_telling = TELLING_ADDITIONS.iter().any(|start| difference.field.starts_with(start));
             // The API server copies a limit to a missing request.
             let is_default = difference.field.strip_prefix("resources.requests.").is_some_and(|resource| template.has_limit(resource));
-            // A link may withhold a value on one side only.
+            // A reference may withhold a value on one side only.
             let is_comparable = difference
                 .before
                 .iter()

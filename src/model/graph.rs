@@ -1,32 +1,32 @@
 //! The dependency graph: every reference between the pasted objects, each resolved, broken or not pasted.
 //!
-//! `references` is the table of what refers to what. `names`, `selectors` and `calls` resolve the three kinds of references, and `logged`
+//! `table` lists what refers to what. `names`, `selectors` and `calls` resolve the three kinds of references, and `logged`
 //! and `refusals` add those that only logs and events show. `operators` and `owners` add those of custom resources.
-//! Diagnosis follows broken links from effect to cause, and `dependents` follows
+//! Diagnosis follows broken references from effect to cause, and `dependents` follows
 //! them the other way.
 
 mod address;
 mod calls;
 mod dependents;
-mod link;
 mod logged;
 mod names;
 pub(crate) mod operators;
 mod owners;
 mod policy;
-mod references;
+mod reference;
 mod refusals;
 mod routes;
 mod selectors;
 mod similar;
+mod table;
 
 use std::collections::BTreeMap;
 
 pub(crate) use self::address::Address;
-pub(crate) use self::link::{Break, Link, Relation, State};
 pub(crate) use self::logged::{Listener, LoggedAddress};
 pub(crate) use self::names::LooseEnds;
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
+pub(crate) use self::reference::{Break, Reference, Relation, State};
 pub(crate) use self::routes::{RouteNames, backend_named, upstream_pod};
 pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
 use crate::base::kind::Kind;
@@ -40,7 +40,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::{ManifestNotes, Spec, may_be_same_namespace};
 
-/// The declared objects of a cluster and the links between them.
+/// The declared objects of a cluster and the references between them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Graph {
     /// Sorted by kind, name and namespace.
@@ -52,8 +52,8 @@ pub struct Graph {
     /// The Service or node that has each IP address.
     by_ip: BTreeMap<String, ObjectRef>,
     /// Sorted by the object that holds them.
-    links: Vec<Link>,
-    /// The indices of the links that lead to each spec.
+    references: Vec<Reference>,
+    /// The indices of the references that lead to each spec.
     incoming: BTreeMap<ObjectRef, Vec<usize>>,
     listeners: BTreeMap<ObjectRef, Vec<Listener>>,
     pub(crate) operators: operators::Operators,
@@ -69,22 +69,22 @@ impl Graph {
         graph.find_workloads(cluster);
         graph.by_ip = calls::addresses(cluster, &graph);
         let (calls, to_hosts) = calls::declared(&graph);
-        let mut links = selectors::links(cluster, &graph, &calls);
+        let mut references = selectors::references(cluster, &graph, &calls);
         let by_name = names::written(&graph).into_iter().chain(calls);
-        links.extend(names::resolve(cluster, &graph, by_name.collect()));
-        links.retain(|link| !calls::is_unconfirmed_word(cluster, link));
-        links.extend(calls::without_own_hosts(&graph, to_hosts, &links));
-        links.extend(logged::links(cluster, &graph, logged, &links));
-        links.extend(refusals::links(cluster, &graph));
-        links.extend(of_resources.into_iter().chain(owners::links(cluster, &graph)));
-        links.order_by(|a, b| a.from.cmp(&b.from));
+        references.extend(names::resolve(cluster, &graph, by_name.collect()));
+        references.retain(|reference| !calls::is_unconfirmed_word(cluster, reference));
+        references.extend(calls::without_own_hosts(&graph, to_hosts, &references));
+        references.extend(logged::references(cluster, &graph, logged, &references));
+        references.extend(refusals::references(cluster, &graph));
+        references.extend(of_resources.into_iter().chain(owners::references(cluster, &graph)));
+        references.order_by(|a, b| a.from.cmp(&b.from));
         let mut incoming: BTreeMap<ObjectRef, Vec<usize>> = BTreeMap::new();
-        for (at, link) in links.iter().enumerate().filter(|(_, it)| it.from.kind != Kind::NetworkPolicy) {
-            for target in link.targets.iter().filter(|it| graph.spec(it).is_some()) {
+        for (at, reference) in references.iter().enumerate().filter(|(_, it)| it.from.kind != Kind::NetworkPolicy) {
+            for target in reference.targets.iter().filter(|it| graph.spec(it).is_some()) {
                 incoming.entry(target.clone()).or_default().push(at);
             }
         }
-        Self { links, incoming, listeners: logged::listeners(cluster, logged), ..graph }
+        Self { references, incoming, listeners: logged::listeners(cluster, logged), ..graph }
     }
 
     /// A controller's template represents its pods. Without a template, the first pod represents its siblings.
@@ -165,24 +165,24 @@ impl Graph {
         self.listeners.get(pod).map_or(&[], Vec::as_slice)
     }
 
-    pub(crate) fn links(&self) -> &[Link] {
-        &self.links
+    pub(crate) fn references(&self) -> &[Reference] {
+        &self.references
     }
 
     /// The references that an object holds.
-    pub(crate) fn links_from(&self, id: &ObjectRef) -> &[Link] {
-        equal_range(&self.links, |it| it.from.cmp(id))
+    pub(crate) fn references_from(&self, id: &ObjectRef) -> &[Reference] {
+        equal_range(&self.references, |it| it.from.cmp(id))
     }
 
     /// The references that lead to an object that has a spec. Those of `NetworkPolicies` are in [`Policies`], because each of them may
     /// select every workload.
-    pub(crate) fn links_to(&self, id: &ObjectRef) -> impl Iterator<Item = &Link> + use<'_> {
-        self.incoming.get(id).into_iter().flatten().filter_map(|at| self.links.get(*at))
+    pub(crate) fn references_to(&self, id: &ObjectRef) -> impl Iterator<Item = &Reference> + use<'_> {
+        self.incoming.get(id).into_iter().flatten().filter_map(|at| self.references.get(*at))
     }
 
     /// The selector of a Service, budget, policy or monitor, if the text shows one.
-    pub(crate) fn selection(&self, id: &ObjectRef) -> Option<&Link> {
-        self.links_from(id).iter().find(|it| it.relation == Relation::Selects)
+    pub(crate) fn selection(&self, id: &ObjectRef) -> Option<&Reference> {
+        self.references_from(id).iter().find(|it| it.relation == Relation::Selects)
     }
 
     /// The unfinished pods that the selector of an object matches.

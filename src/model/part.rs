@@ -86,7 +86,7 @@ impl PartId {
         matches!(self, Self::Group { by, .. } if by == ARROW)
     }
 
-    /// The links from a Service to its pods. In a list of parts, it says that the pods of the list are behind this Service.
+    /// The lines from a Service to its pods. In a list of parts, it says that the pods of the list are behind this Service.
     pub(crate) fn backends(service: &ObjectRef) -> Self {
         Self::Group { by: "backends".to_owned(), name: service.name.clone() }
     }

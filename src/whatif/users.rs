@@ -8,7 +8,7 @@ use crate::base::order::Set;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
-use crate::model::graph::{Link, Relation};
+use crate::model::graph::{Reference, Relation};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::replicas::Serving;
@@ -93,7 +93,7 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     let mut services: Vec<&ObjectRef> = specs.flat_map(|it| graph.services_of(&it.id)).collect();
     // A Service can select the pods of a second workload, such as a canary.
     services.retain(|id| !graph.selected_pods(cluster, id).any(serves));
-    let mut links: Vec<&Link> = graph.dependents(services.iter().copied()).into_iter().map(|it| it.link).collect();
+    let mut references: Vec<&Reference> = graph.dependents(services.iter().copied()).into_iter().map(|it| it.reference).collect();
 
     let (mut sentences, mut sites) = (Vec::new(), Vec::new());
     let entries: Vec<&str> = down.iter().filter(|it| it.tier == Tier::Entry).map(|it| it.name.as_str()).collect();
@@ -110,7 +110,7 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
         } else {
             sentences
                 .push(phrase!("Every site is down: no ingress controller is left.", "所有站点都无法访问：没有可用的 Ingress 控制器。"));
-            links.extend(graph.links().iter().filter(|it| !graph.hosts(it).is_empty()));
+            references.extend(graph.references().iter().filter(|it| !graph.hosts(it).is_empty()));
             // A table of Ingresses shows no routes.
             sites.extend(cluster.others_of(&Kind::Ingress).map(|it| &it.id));
         }
@@ -119,15 +119,15 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     if has_no_dns {
         sentences.push(phrase!("Applications cannot resolve names: cluster DNS is down.", "应用无法解析名称：集群 DNS 不可用。"));
     }
-    let hosts: Vec<&str> = links.iter().flat_map(|it| graph.hosts(it)).collect::<BTreeSet<_>>().into_iter().collect();
+    let hosts: Vec<&str> = references.iter().flat_map(|it| graph.hosts(it)).collect::<BTreeSet<_>>().into_iter().collect();
     if !hosts.is_empty() {
         sentences.push(phrase!("Users get errors from {hosts}.", "用户访问 {hosts} 时会出错。", hosts = abbreviated(&hosts)));
     }
 
-    let calling = links.iter().filter(|it| it.relation == Relation::Calls).filter_map(|it| graph.spec(&it.from));
+    let calling = references.iter().filter(|it| it.relation == Relation::Calls).filter_map(|it| graph.spec(&it.from));
     let pods = calling.filter_map(|spec| graph.pods_of(cluster, spec).next());
     let callers: BTreeSet<_> = pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))).collect();
-    let holders = links.iter().map(|it| &it.from).chain(sites);
+    let holders = references.iter().map(|it| &it.from).chain(sites);
     let objects = needed.iter().map(|pod| &pod.id).chain(holders).chain(services.iter().copied()).cloned().collect();
     Impact { sentences, is_wide: has_no_dns || !entries.is_empty(), callers, objects }
 }

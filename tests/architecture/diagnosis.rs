@@ -30,7 +30,7 @@ fn a_rule_imports_no_rule() {
 }
 
 /// The rules, and the stages before `render`.
-const ENGINE: [&str; 11] = ["rules", "families", "read", "collect", "merge", "link", "gate", "rank", "judge", "advise", "candidate"];
+const ENGINE: [&str; 11] = ["rules", "families", "read", "collect", "merge", "join", "gate", "rank", "judge", "advise", "candidate"];
 
 fn engine() -> Vec<Source> {
     let is_engine =
@@ -53,14 +53,14 @@ fn no_stage_before_render_handles_a_phrase_or_a_finding() {
 
 /// A new rule or entry must get its causes, its effects and its rank without a change to these stages.
 #[test]
-fn linking_and_ranking_name_no_rule() {
+fn joining_and_ranking_name_no_rule() {
     let is_id = |text: &str| RULES.iter().any(|rule| rule.id == text) || !text.is_empty() && entry(text).is_some();
     let mut violations = Vec::new();
-    for source in engine().iter().filter(|file| ["src/diagnose/link", "src/diagnose/rank"].iter().any(|path| file.path.starts_with(path))) {
+    for source in engine().iter().filter(|file| ["src/diagnose/join", "src/diagnose/rank"].iter().any(|path| file.path.starts_with(path))) {
         let ids = source.literals.iter().filter(|(_, text)| is_id(text));
         violations.extend(ids.map(|(at, id)| format!("{}:{}: `{id}`", source.path, source.line(*at))));
     }
-    report("links follow from phases and objects", violations);
+    report("causes follow from phases and objects", violations);
 }
 
 /// The rules and the code that they share.

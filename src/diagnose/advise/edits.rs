@@ -85,10 +85,10 @@ fn objects_on<'a>(cluster: &'a Cluster, root: &'a Candidate, path: &'a FailingPa
 
 /// The `ConfigMaps` and Secrets that a workload reads.
 fn configuration<'a>(cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a ObjectRef> + use<'a> {
-    let links = cluster.graph.workload_of(cluster, id).into_iter().flat_map(|workload| cluster.graph.links_from(&workload.id));
-    links
-        .filter(|link| link.relation == Relation::Needs)
-        .map(|link| &link.wanted)
+    let references = cluster.graph.workload_of(cluster, id).into_iter().flat_map(|workload| cluster.graph.references_from(&workload.id));
+    references
+        .filter(|reference| reference.relation == Relation::Needs)
+        .map(|reference| &reference.wanted)
         .filter(|id| matches!(id.kind, Kind::ConfigMap | Kind::Secret))
 }
 

@@ -43,7 +43,7 @@ impl<'a> FailingPath<'a> {
             callees = servers(input).into_iter().filter_map(|pod| graph.workload_of(input, &pod.id)).map(|workload| &workload.id).collect();
         }
         let dependents = graph.dependents(graph.services_behind(input, &root.subject));
-        let callers: Vec<&ObjectRef> = dependents.into_iter().map(|dependent| &dependent.link.from).collect();
+        let callers: Vec<&ObjectRef> = dependents.into_iter().map(|dependent| &dependent.reference.from).collect();
         let is_near = |outage: &&Outage<'_>| outage.subject.namespace == root.subject.namespace || callers.contains(&&outage.workload);
         let onset = input.outages.iter().filter(is_near).filter_map(Outage::onset).min();
         Self { own, services, callees, callers, has_traffic, onset }

@@ -71,7 +71,7 @@ fn of_edits(input: &Input<'_>, candidate: &Candidate) -> Option<FixCommands> {
     let workload = graph.workload_of(input, &candidate.subject);
     let configuration = workload
         .into_iter()
-        .flat_map(|it| graph.links_from(&it.id))
+        .flat_map(|it| graph.references_from(&it.id))
         .flat_map(|it| it.targets.iter())
         .filter(|it| it.kind == Kind::ConfigMap);
     let mut holders = candidate.objects().chain(configuration).filter_map(|id| graph.spec(id)).chain(workload);

@@ -50,6 +50,6 @@ impl<'a> Lookup<'a> {
 
     fn loose_ends(&self) -> &LooseEnds<'a> {
         let cluster = self.input.cluster;
-        self.loose_ends.get_or_init(|| LooseEnds::new(cluster, &cluster.graph, cluster.graph.links()))
+        self.loose_ends.get_or_init(|| LooseEnds::new(cluster, &cluster.graph, cluster.graph.references()))
     }
 }

@@ -4,7 +4,7 @@ use crate::diagnose::families::selection::namespace_line;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_broken_names as texts;
-use crate::model::graph::{Break, Link as Reference, Relation, is_sibling, words};
+use crate::model::graph::{Break, Reference, Relation, is_sibling, words};
 use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, ServicePort};
 
@@ -20,17 +20,17 @@ pub(crate) struct Misnamed {
 }
 
 /// `None` unless the name is broken, as opposed to a key or a port.
-pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Misnamed> {
-    let (kind, name) = (link.wanted.kind.name(), link.wanted.name.as_str());
-    let is_listed = cluster.scope.covering(&link.wanted.kind, link.wanted.namespace.as_deref()).is_some();
+pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, reference: &Reference) -> Option<Misnamed> {
+    let (kind, name) = (reference.wanted.kind.name(), reference.wanted.name.as_str());
+    let is_listed = cluster.scope.covering(&reference.wanted.kind, reference.wanted.namespace.as_deref()).is_some();
     let confidence = if is_listed { Confidence::Certain } else { Confidence::Likely };
-    let proof = Proof::new(link.field.span, say!(note_referenced_name));
+    let proof = Proof::new(reference.field.span, say!(note_referenced_name));
     // A similar name is no reason to change who has a permission.
     let is_about_access = matches!(kind, "ServiceAccount" | "Role" | "ClusterRole");
-    Some(match link.broken()? {
-        Break::NearMiss(id) if !is_about_access && belongs_elsewhere(cluster, link, id) => Misnamed {
+    Some(match reference.broken()? {
+        Break::NearMiss(id) if !is_about_access && belongs_elsewhere(cluster, reference, id) => Misnamed {
             but: if is_listed { say!(not_exist) } else { say!(but_here_called, kind, other = id.name) },
-            fix: ask_if_meant(link, &id.name),
+            fix: ask_if_meant(reference, &id.name),
             also: vec![id.clone()],
             confidence,
             proof: proof.and(cluster.graph.spec(id)?.span, say!(note_name_exists)),
@@ -48,12 +48,12 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
             confidence,
             proof: proof
                 .and(cluster.graph.spec(id)?.span, say!(note_name_exists))
-                .with_edit(Edit::replace(holder, &link.field, name, &id.name).filter(|_| !is_about_access)),
+                .with_edit(Edit::replace(holder, &reference.field, name, &id.name).filter(|_| !is_about_access)),
         },
         Break::OtherNamespace(id) => {
-            let (own, other) = (link.wanted.namespace.as_deref()?, id.namespace.as_deref()?);
+            let (own, other) = (reference.wanted.namespace.as_deref()?, id.namespace.as_deref()?);
             // No text shows whether two namespaces are parts of one application or two environments, so there is no edit.
-            let fix = match qualified_name(holder, link, other) {
+            let fix = match qualified_name(holder, reference, other) {
                 Some(qualified) => say!(fix_other_namespace, qualified, kind, name, own, other),
                 None => say!(fix_put_same, holder = described(&holder.id), target = described(id)),
             };
@@ -76,35 +76,35 @@ pub(crate) fn misnamed(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
     })
 }
 
-/// Whether an object that resembles the target of a link has a purpose or an owner of its own.
-fn belongs_elsewhere(cluster: &Cluster, link: &Reference, similar: &ObjectRef) -> bool {
-    let (wanted, found) = (words(&link.wanted.name), words(&similar.name));
-    let is_named_after_holder = words(&link.from.name).iter().any(|word| wanted.contains(word) && !found.contains(word));
-    let is_exclusive = similar.kind == Kind::PersistentVolumeClaim || link.relation == Relation::Scales || is_named_after_holder;
-    is_sibling(&link.wanted.name, &similar.name) || is_exclusive && has_other_user(cluster, link, similar)
+/// Whether an object that resembles the target of a reference has a purpose or an owner of its own.
+fn belongs_elsewhere(cluster: &Cluster, reference: &Reference, similar: &ObjectRef) -> bool {
+    let (wanted, found) = (words(&reference.wanted.name), words(&similar.name));
+    let is_named_after_holder = words(&reference.from.name).iter().any(|word| wanted.contains(word) && !found.contains(word));
+    let is_exclusive = similar.kind == Kind::PersistentVolumeClaim || reference.relation == Relation::Scales || is_named_after_holder;
+    is_sibling(&reference.wanted.name, &similar.name) || is_exclusive && has_other_user(cluster, reference, similar)
 }
 
-/// Whether another object uses `target` in the way that the holder of a link would.
-pub(crate) fn has_other_user(cluster: &Cluster, link: &Reference, target: &ObjectRef) -> bool {
-    cluster.graph.links_to(target).any(|other| other.relation == link.relation && other.from != link.from)
+/// Whether another object uses `target` in the way that the holder of a reference would.
+pub(crate) fn has_other_user(cluster: &Cluster, reference: &Reference, target: &ObjectRef) -> bool {
+    cluster.graph.references_to(target).any(|other| other.relation == reference.relation && other.from != reference.from)
 }
 
 /// The fix for a missing target if nothing proves that `other` can replace it.
-pub(crate) fn ask_if_meant(link: &Reference, other: &str) -> Wording {
-    say!(fix_ask_if_meant, kind = link.wanted.kind.name(), name = link.wanted.name, other)
+pub(crate) fn ask_if_meant(reference: &Reference, other: &str) -> Wording {
+    say!(fix_ask_if_meant, kind = reference.wanted.kind.name(), name = reference.wanted.name, other)
 }
 
 /// The name with its namespace, for references that can hold both in one field and hold only the name so far.
-fn qualified_name(holder: &Spec, link: &Reference, namespace: &str) -> Option<String> {
-    let name = link.wanted.name.as_str();
-    let text = link.field.text()?;
+fn qualified_name(holder: &Spec, reference: &Reference, namespace: &str) -> Option<String> {
+    let name = reference.wanted.name.as_str();
+    let text = reference.field.text()?;
     if text.contains(&format!("{name}.")) || text.contains(&format!("/{name}")) && !text.contains("://") {
         return None;
     }
-    match (holder.kind(), &link.wanted.kind) {
+    match (holder.kind(), &reference.wanted.kind) {
         ("VirtualService", Kind::Service) => Some(format!("{name}.{namespace}.svc.cluster.local")),
         ("VirtualService", _) => Some(format!("{namespace}/{name}")),
-        _ if link.relation == Relation::Calls => Some(format!("{name}.{namespace}")),
+        _ if reference.relation == Relation::Calls => Some(format!("{name}.{namespace}")),
         _ => None,
     }
 }

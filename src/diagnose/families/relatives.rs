@@ -26,8 +26,12 @@ pub(crate) fn not_found_in(message: &str, reporter: &ObjectRef) -> Option<Object
 
 /// The custom resources that an object depends on, and that the text does not show.
 pub(crate) fn unseen_dependencies<'a>(cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a ObjectRef> + use<'a> {
-    let links = cluster.graph.links_from(id).iter().filter(|link| link.relation == Relation::DependsOn && link.state == State::NotPasted);
-    links.map(|link| &link.wanted)
+    let references = cluster
+        .graph
+        .references_from(id)
+        .iter()
+        .filter(|reference| reference.relation == Relation::DependsOn && reference.state == State::NotPasted);
+    references.map(|reference| &reference.wanted)
 }
 
 /// The nearest custom resource that controls an object, and that the text does not show. A Helm release is no resource.

@@ -4,7 +4,7 @@ use crate::base::span::Span;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_selection as texts;
-use crate::model::graph::{Break, Link as Reference, is_sibling, words};
+use crate::model::graph::{Break, Reference, is_sibling, words};
 use crate::model::spec::{Node, Selector};
 
 /// How a broken selector differs from its target.
@@ -19,12 +19,12 @@ pub(crate) struct Mismatch {
 }
 
 /// `None` unless the selector is broken.
-pub(crate) fn mismatch(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Mismatch> {
-    let selector = Selector::new(&link.field);
-    let is_listed = holder.form != Form::Manifest && cluster.scope.covering(&link.wanted.kind, holder.namespace()).is_some();
+pub(crate) fn mismatch(cluster: &Cluster, holder: &Spec, reference: &Reference) -> Option<Mismatch> {
+    let selector = Selector::new(&reference.field);
+    let is_listed = holder.form != Form::Manifest && cluster.scope.covering(&reference.wanted.kind, holder.namespace()).is_some();
     let note = || say!(note_selector);
-    let own_line = selector.pairs.first().map_or(link.field.span, |it| it.span);
-    let (but, target, proof) = match link.broken()? {
+    let own_line = selector.pairs.first().map_or(reference.field.span, |it| it.span);
+    let (but, target, proof) = match reference.broken()? {
         Break::NearMiss(id) => {
             let labels = labels_of(cluster, id);
             let differing: Vec<&Node> = selector.pairs.iter().copied().filter(|it| label(&labels, &it.key) != it.text()).collect();
@@ -49,7 +49,7 @@ pub(crate) fn mismatch(cluster: &Cluster, holder: &Spec, link: &Reference) -> Op
             (but, Some(id), Proof::new(own_line, note()).and(line, say!(note_other_namespace)))
         }
         Break::Missing(_) => {
-            let kind = link.wanted.kind.name();
+            let kind = reference.wanted.kind.name();
             let but = say!(no_namespace_labels, kind);
             (but, None, Proof::new(own_line, note()))
         }

@@ -41,7 +41,7 @@ fn ports(service: &Other) -> Vec<(&str, &str)> {
 }
 
 /// The waiting pods are those of the Service's load balancer.
-pub(crate) fn link_own_pods(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn explains_own_pods(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let is_own = effect.objects().all(|id| service_of(id) == Some(cause.subject.name.as_str()));
     is_own.then(|| say!(k3s_runs_pods))
 }

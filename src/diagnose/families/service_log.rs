@@ -4,7 +4,7 @@ use crate::base::span::Span;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
-use crate::diagnose::families::causal_links::kubeadm_waits;
+use crate::diagnose::families::consequences::kubeadm_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::starts_after;
 use crate::diagnose::texts::families_service_log as texts;
@@ -138,14 +138,14 @@ pub(crate) fn pods_hit(input: &Input<'_>, unit: &Unit) -> Vec<ObjectRef> {
 }
 
 /// What follows from a failing node service.
-pub const OF_SERVICE: &[Link] = &[
-    Link::new("node-not-ready", same_node),
-    Link::new("node-unknown-lost-heartbeat", same_node),
-    Link::new("kubeadm-failed", kubeadm_waits),
+pub const OF_SERVICE: &[Consequence] = &[
+    Consequence::new("node-not-ready", same_node),
+    Consequence::new("node-unknown-lost-heartbeat", same_node),
+    Consequence::new("kubeadm-failed", kubeadm_waits),
 ];
 
 /// kubeadm names no service when it times out.
-pub(crate) const OF_UNIT: &[Link] = &[Link::new("kubeadm-failed", kubeadm_waits)];
+pub(crate) const OF_UNIT: &[Consequence] = &[Consequence::new("kubeadm-failed", kubeadm_waits)];
 
 /// The effect is about the node whose kubelet wrote the log.
 fn same_node(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {

@@ -63,13 +63,13 @@ impl<'a> Needs<'a> {
             return setting.subject.kind == Kind::Ingress;
         };
         // A ServiceMonitor selects a Service, but sends it no requests.
-        let mut users = graph.links_to(&service.id).filter(|link| link.relation != Relation::Selects);
+        let mut users = graph.references_to(&service.id).filter(|reference| reference.relation != Relation::Selects);
         let is_quoted = |field: &Node| setting.evidence.iter().any(|line| line.span == field.span);
         let ports = service.root.select("spec.ports.*");
         if let Some(at @ 1..) = ports.iter().position(|port| port.children().iter().any(is_quoted)) {
             // A further port is often spare, so a user must name it.
             let names = ports.get(at).map(|port| port.select("name|port")).unwrap_or_default();
-            return users.filter_map(|link| link.port.as_ref()).any(|port| names.iter().any(|name| name.text() == port.text()));
+            return users.filter_map(|reference| reference.port.as_ref()).any(|port| names.iter().any(|name| name.text() == port.text()));
         }
         service.is_exposed() || users.next().is_some() || self.is_meant_for_workload(service)
     }
@@ -77,7 +77,7 @@ impl<'a> Needs<'a> {
     /// Whether a selector matches nothing, but nearly matches a workload or names one of its revisions.
     fn is_meant_for_workload(&self, service: &Spec) -> bool {
         let graph = &self.input.cluster.graph;
-        let Some(selection) = graph.selection(&service.id).filter(|link| link.targets.is_empty()) else { return false };
+        let Some(selection) = graph.selection(&service.id).filter(|reference| reference.targets.is_empty()) else { return false };
         let names = self.names.get_or_init(|| {
             let mut names = BTreeSet::new();
             for spec in graph.specs() {

@@ -38,7 +38,7 @@ pub(super) fn join_same_meaning(input: &Input<'_>, mut candidates: Vec<Candidate
     let (detailed, summaries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(has_values);
     for candidate in detailed.into_iter().chain(summaries) {
         let namespace = own_namespace(input, &candidate).filter(|_| is_spread).map(str::to_owned);
-        // Resources of different kinds in the same state can be the links of one chain.
+        // Resources of different kinds in the same state can be the steps of one chain.
         let kind = (candidate.subject.kind.is_custom() && candidate.depth <= Depth::State).then(|| stem_of(candidate.subject.kind.name()));
         let key = (candidate.id, candidate.title.clone(), namespace, kind);
         if let Some((first, objects)) = places.get_mut(&key).and_then(|(at, objects)| Some((joined.get_mut(*at)?, objects))) {

@@ -2,7 +2,7 @@
 
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::reported::is_reported;
-use crate::diagnose::link::paste::MAX_INCIDENTS;
+use crate::diagnose::join::paste::MAX_INCIDENTS;
 use crate::diagnose::namespace_filter::is_of_platform;
 use crate::diagnose::prelude::*;
 use crate::model::cluster::MessageClass;

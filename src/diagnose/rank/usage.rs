@@ -58,9 +58,9 @@ fn of_service(cluster: &Cluster, service: &ObjectRef) -> Loss {
     let is_exposed = |id: &ObjectRef| graph.spec(id).is_some_and(Spec::is_exposed);
     let users = graph.dependents([service]);
     let is_reached = users.iter().any(|user| {
-        user.link.relation == Relation::Routes
-            || matches!(role_of(cluster, &user.link.from), Some((Role::Ingress, _)))
-            || graph.services_of(&user.link.from).any(is_exposed)
+        user.reference.relation == Relation::Routes
+            || matches!(role_of(cluster, &user.reference.from), Some((Role::Ingress, _)))
+            || graph.services_of(&user.reference.from).any(is_exposed)
     });
     if is_dns_service(cluster, service) {
         Loss::Platform

@@ -233,7 +233,7 @@ impl<'a> Path<'a> {
     }
 
     fn selector(&mut self, service: &Spec, backends: &[End<'a>]) {
-        let Some(link) = self.cluster.graph.selection(&service.id) else {
+        let Some(reference) = self.cluster.graph.selection(&service.id) else {
             let what = phrase!(
                 "The input shows no selector, so the pods behind the Service are unknown.",
                 "文本中没有选择算符，因此不知道该 Service 背后是哪些 Pod。"
@@ -241,16 +241,16 @@ impl<'a> Path<'a> {
             self.hop(Stage::Selector, Outcome::Unknown, what, Some(service.span));
             return;
         };
-        let selector = truncate(&Selector::new(&link.field).to_string(), 80);
+        let selector = truncate(&Selector::new(&reference.field).to_string(), 80);
         let (outcome, what) = if !backends.is_empty() {
             let names = list_names(backends.iter().map(name));
             (Outcome::Passes, phrase!("{selector} matches {names}.", "{selector} 选中了 {names}。", selector = selector, names = names))
-        } else if matches!(link.state, State::Broken(_)) {
+        } else if matches!(reference.state, State::Broken(_)) {
             (Outcome::Fails, phrase!("{selector} matches no pods.", "{selector} 没有选中任何 Pod。", selector = selector))
         } else {
             (Outcome::Unknown, phrase!("No pod in the input matches {selector}.", "文本中没有带 {selector} 的 Pod。", selector = selector))
         };
-        self.hop(Stage::Selector, outcome, what, Some(link.field.children().first().unwrap_or(&link.field).span));
+        self.hop(Stage::Selector, outcome, what, Some(reference.field.children().first().unwrap_or(&reference.field).span));
     }
 
     fn endpoints(&mut self, service: &Spec, pods: &[&Pod]) {

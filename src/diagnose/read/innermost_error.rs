@@ -1,4 +1,4 @@
-//! The last link of a chain of errors. Programs put the failed action before the reason:
+//! The last part of a chain of errors. Programs put the failed action before the reason:
 //! `failed to attach disk: failed to get VM: no such VM` → `failed to get VM: no such VM`.
 
 use std::borrow::Cow;
@@ -12,7 +12,7 @@ const MAX_REASON_LEN: usize = 120;
 /// Maximum length of a path in a long text. Longer paths are cut to their end.
 const MAX_PATH_LEN: usize = 32;
 
-/// Final links that give no reason, so the link before them is used.
+/// Final parts that give no reason, so the part before them is used.
 const UNINFORMATIVE: &[&str] = &[
     "context deadline exceeded",
     "context canceled",
@@ -56,17 +56,17 @@ fn whole_reason(message: &str) -> Option<&str> {
     let ends = |c: char| c.is_whitespace() || matches!(c, '.' | ',' | ';' | '\\') || !pairs && matches!(c, '}' | ']');
     let inner = inner.trim_end_matches(ends).trim_end_matches(": unknown");
     // Lists, options and paths are not the reason.
-    let empty = |link: &str| {
+    let empty = |part: &str| {
         // A number or date belongs to the part before it: `Limit: 10. Please …`. The scheduler counts nodes.
-        let link = link.trim_start();
-        let value = link.starts_with(|c: char| c.is_ascii_digit()) && !link.starts_with("0/");
+        let part = part.trim_start();
+        let value = part.starts_with(|c: char| c.is_ascii_digit()) && !part.starts_with("0/");
         value
-            || link.len() < MIN_REASON_LEN
-            || link.starts_with(['[', '(', '-', '/', '{'])
-            || UNINFORMATIVE.iter().any(|it| link.starts_with(it))
+            || part.len() < MIN_REASON_LEN
+            || part.starts_with(['[', '(', '-', '/', '{'])
+            || UNINFORMATIVE.iter().any(|it| part.starts_with(it))
     };
-    let links = inner.rmatch_indices(": ").map(|(at, _)| at + 2);
-    let from = links.into_iter().find(|at| !inner.get(*at..).is_none_or(empty)).unwrap_or(0);
+    let parts = inner.rmatch_indices(": ").map(|(at, _)| at + 2);
+    let from = parts.into_iter().find(|at| !inner.get(*at..).is_none_or(empty)).unwrap_or(0);
     // Keep the class of an error: `ModuleNotFoundError: No module named 'flask'`.
     let class = inner.get(..from).and_then(|before| before.trim_end_matches(": ").rsplit([' ', '"']).next());
     let class = class.filter(|it| ["Error", "Exception"].iter().any(|end| it.ends_with(end)) && !it.contains(':'));

@@ -135,7 +135,7 @@ fn print(id: &ObjectRef) -> Option<Suggestion> {
 /// The objects that it refers to and that the root quotes. A broken reference can be fixed at either end.
 fn quoted_neighbours<'a>(cluster: &'a Cluster, root: &Finding, id: &ObjectRef) -> Vec<&'a ObjectRef> {
     let mut quoted = Vec::new();
-    for target in cluster.graph.links_from(id).iter().flat_map(|link| link.targets.iter().take(1)) {
+    for target in cluster.graph.references_from(id).iter().flat_map(|reference| reference.targets.iter().take(1)) {
         if let Some(spec) = cluster.graph.spec(target).filter(|_| target.kind != Kind::Pod)
             && root.evidence.iter().take(MAX_OBJECTS).any(|line| spec.root.has_line(line.span))
         {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
 use crate::catalogue::PEOPLE;
-use crate::diagnose::render::checked_links;
+use crate::diagnose::render::checked_references;
 use crate::model::cluster::Cluster;
 use crate::model::query::pods::list_names;
 use crate::model::remarks::RequestCount;
@@ -36,7 +36,7 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
         n => all.push(phrase!("{n} notable log messages", "{n} 条值得注意的日志消息", n = n)),
     }
     all.extend(of_logs(cluster));
-    all.extend(checked_links::checked(cluster));
+    all.extend(checked_references::checked(cluster));
     let unread = &cluster.provenance.remarks.unread_kinds;
     if !unread.is_empty() {
         all.push(phrase!("not read: {kinds}", "未读取：{kinds}", kinds = list_names(unread.iter().map(String::as_str))));

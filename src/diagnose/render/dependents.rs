@@ -8,7 +8,7 @@ use crate::diagnose::families::wiring::described;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::render::impact::Topic;
 use crate::model::cluster::Cluster;
-use crate::model::graph::{Link, Relation};
+use crate::model::graph::{Reference, Relation};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
@@ -17,14 +17,14 @@ const MAX_NAMED: usize = 3;
 
 /// The calls and routes that fail, each with whether it leads directly to the fault. `stopped` are the Services whose pods the incident
 /// takes down.
-pub(super) fn failing<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped: &[&'a ObjectRef]) -> Vec<(&'a Link, bool)> {
+pub(super) fn failing<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped: &[&'a ObjectRef]) -> Vec<(&'a Reference, bool)> {
     let graph = &cluster.graph;
     let alarms = || members.iter().filter(|it| it.severity >= Severity::Warning);
     let quoted = |finding: &&Finding| {
-        let is_quoted = |link: &&Link| link.broken().is_some() && is_evidence(finding, link);
-        graph.links_from(&finding.subject).iter().filter(is_quoted).collect::<Vec<_>>()
+        let is_quoted = |reference: &&Reference| reference.broken().is_some() && is_evidence(finding, reference);
+        graph.references_from(&finding.subject).iter().filter(is_quoted).collect::<Vec<_>>()
     };
-    let broken: Vec<&Link> = alarms().flat_map(quoted).collect();
+    let broken: Vec<&Reference> = alarms().flat_map(quoted).collect();
     let unstarted = broken.iter().filter(|it| it.relation == Relation::Needs).flat_map(|it| graph.services_of(&it.from));
     let has_ready_pod = |id: &ObjectRef| graph.selected_pods(cluster, id).any(|pod| cluster.is_serving(pod) == Some(true));
     let of_pods = unstarted.filter(|id| !has_ready_pod(id)).chain(stopped.iter().copied());
@@ -37,42 +37,44 @@ pub(super) fn failing<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped
     let reports_failure = |it: &&&Finding| it.subject.kind == Kind::Pod && it.also.iter().any(|id| failed.contains(id));
     let observed = alarms().filter(reports_failure).filter_map(|it| graph.workload_of(cluster, &it.subject)).map(|it| &it.id);
     let callers: Vec<&ObjectRef> = declared.chain(observed).flat_map(|id| graph.services_of(id)).collect();
-    let direct = broken.iter().filter(|it| it.relation == Relation::Routes).map(|link| (*link, true));
-    let further = graph.dependents(failed).into_iter().map(|it| (it.link, it.distance == 0));
-    direct.chain(further).chain(graph.dependents(callers).into_iter().map(|it| (it.link, false))).collect()
+    let direct = broken.iter().filter(|it| it.relation == Relation::Routes).map(|reference| (*reference, true));
+    let further = graph.dependents(failed).into_iter().map(|it| (it.reference, it.distance == 0));
+    direct.chain(further).chain(graph.dependents(callers).into_iter().map(|it| (it.reference, false))).collect()
 }
 
-/// The hosts that are affected by the [`failing`] links, then the callers.
-pub(super) fn sentences(cluster: &Cluster, all: &[(&Link, bool)]) -> Vec<(Topic, Phrase)> {
+/// The hosts that are affected by the [`failing`] references, then the callers.
+pub(super) fn sentences(cluster: &Cluster, all: &[(&Reference, bool)]) -> Vec<(Topic, Phrase)> {
     let graph = &cluster.graph;
     let mut named = BTreeSet::new();
-    let hosts = all.iter().flat_map(|&(link, is_direct)| graph.hosts(link).into_iter().map(move |host| (host, link, is_direct)));
+    let hosts =
+        all.iter().flat_map(|&(reference, is_direct)| graph.hosts(reference).into_iter().map(move |host| (host, reference, is_direct)));
     let hosts = hosts
         .filter(|(host, ..)| named.insert(*host))
         .take(MAX_NAMED)
-        .map(|(host, link, is_direct)| (Topic::Other, of_host(host, link, is_direct)));
+        .map(|(host, reference, is_direct)| (Topic::Other, of_host(host, reference, is_direct)));
     let mut named = BTreeSet::new();
-    let calls = all.iter().filter(|(link, is_direct)| link.relation == Relation::Calls && *is_direct && named.insert(&link.from));
-    hosts.chain(calls.take(MAX_NAMED).map(|(link, _)| (Topic::Caller(link.from.clone()), of_call(link)))).collect()
+    let calls =
+        all.iter().filter(|(reference, is_direct)| reference.relation == Relation::Calls && *is_direct && named.insert(&reference.from));
+    hosts.chain(calls.take(MAX_NAMED).map(|(reference, _)| (Topic::Caller(reference.from.clone()), of_call(reference)))).collect()
 }
 
-/// Whether a finding quotes a line of a link.
-fn is_evidence(finding: &Finding, link: &Link) -> bool {
-    let fields = || [&link.field].into_iter().chain(link.field.children()).chain(&link.port).chain(&link.keys);
+/// Whether a finding quotes a line of a reference.
+fn is_evidence(finding: &Finding, reference: &Reference) -> bool {
+    let fields = || [&reference.field].into_iter().chain(reference.field.children()).chain(&reference.port).chain(&reference.keys);
     finding.evidence.iter().any(|evidence| fields().any(|it| it.span == evidence.span))
 }
 
-fn of_call(link: &Link) -> Phrase {
+fn of_call(reference: &Reference) -> Phrase {
     phrase!(
         "{caller} cannot connect to Service {service}.",
         "{caller} 无法连接 Service {service}。",
-        caller = described(&link.from),
-        service = link.wanted.name
+        caller = described(&reference.from),
+        service = reference.wanted.name
     )
 }
 
-fn of_host(host: &str, link: &Link, is_direct: bool) -> Phrase {
-    let (route, service) = (described(&link.from), &link.wanted.name);
+fn of_host(host: &str, reference: &Reference, is_direct: bool) -> Phrase {
+    let (route, service) = (described(&reference.from), &reference.wanted.name);
     if is_direct {
         phrase!(
             "Requests to {host} fail when {route} routes them to Service {service}.",

@@ -94,7 +94,7 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], 
     let stopped: Vec<&ObjectRef> = services.iter().filter_map(id_of).collect();
     let failing = dependents::failing(cluster, members, &stopped);
     let mut seen = std::collections::BTreeSet::new();
-    affected.extend(failing.iter().map(|(link, _)| &link.from).filter(|id| seen.insert(*id)).take(MAX_AFFECTED).cloned());
+    affected.extend(failing.iter().map(|(reference, _)| &reference.from).filter(|id| seen.insert(*id)).take(MAX_AFFECTED).cloned());
     all.extend(dependents::sentences(cluster, &failing).into_iter().map(|(topic, phrase)| hit(topic, phrase)));
     if down.is_empty() {
         all.extend(members.iter().find_map(|it| missing_replicas(cluster, it)).map(|phrase| hit(Topic::Other, phrase)));

@@ -11,7 +11,7 @@ use crate::diagnose::depth::Depth;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
-use crate::diagnose::link::Cascade;
+use crate::diagnose::join::Cascade;
 use crate::diagnose::rank::Rank;
 use crate::diagnose::render::story::story;
 use crate::diagnose::render::{Reasoned, impact};
@@ -74,7 +74,7 @@ pub(super) fn incident(
         root: cascade.root,
         effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.phrase() }).collect(),
         severity: rank.severity,
-        confidence: if has_unproved_link(reasoned, cascade) { root.confidence.min(Confidence::Likely) } else { root.confidence },
+        confidence: if has_unproved_cause(reasoned, cascade) { root.confidence.min(Confidence::Likely) } else { root.confidence },
         headline: root.title.clone(),
         hit: story.hit,
         affected,
@@ -92,7 +92,7 @@ pub(super) fn incident(
     Some((incident, caller))
 }
 
-/// Says that the link to these effects is only usual, and adds the command that decides it.
+/// Says that the reference to these effects is only usual, and adds the command that decides it.
 fn add_possible_victims(incident: &mut Incident, root: &Finding, victims: &[&Finding], because: &Phrase) {
     let pods = victims.iter().flat_map(|victim| victim.objects()).filter(|id| id.kind == Kind::Pod);
     let workloads: BTreeSet<WorkloadId<'_>> = pods.map(WorkloadId::of).collect();
@@ -122,7 +122,7 @@ pub(super) fn as_impact(symptom: &Finding) -> Phrase {
 }
 
 /// Whether the text only suggests that the root explains one of its effects.
-pub(super) fn has_unproved_link(reasoned: &Reasoned<'_>, cascade: &Cascade) -> bool {
+pub(super) fn has_unproved_cause(reasoned: &Reasoned<'_>, cascade: &Cascade) -> bool {
     // A fault that turns up while an unconfirmed cause is checked is real, but the text does not prove that it explains that cause.
     let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());
     let first_effect = cascade.effects.first().and_then(|at| reasoned.candidates.get(*at));

@@ -5,7 +5,7 @@ use crate::base::strings::truncate;
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::reported::{failed_request, is_reported, namespace_of};
-use crate::diagnose::link::Edge;
+use crate::diagnose::join::Edge;
 use crate::diagnose::marks::{Call, Essentials, Marks, Reported};
 use crate::diagnose::namespace_filter::is_of_platform;
 use crate::diagnose::read::standing::calls::targets;

@@ -7,7 +7,7 @@ use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::families::survey::{examined_application, objects, recent_logs};
 use crate::diagnose::families::wiring::can_be_described;
-use crate::diagnose::render::checked_links;
+use crate::diagnose::render::checked_references;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -18,7 +18,7 @@ use crate::phrase;
 /// The gaps, most useful first.
 pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
     let mut gaps = of_state(cluster);
-    gaps.extend(checked_links::not_pasted(cluster));
+    gaps.extend(checked_references::not_pasted(cluster));
     gaps
 }
 

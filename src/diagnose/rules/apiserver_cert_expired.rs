@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::ApiServer],
     tags: &[Tag::BlocksApi, Tag::Outage],
     check,
-    explains: &[Link::new("kubectl-unauthorized", both_expired), Link::new("node-all-notready-same-time", expired_then)],
+    explains: &[Consequence::new("kubectl-unauthorized", both_expired), Consequence::new("node-all-notready-same-time", expired_then)],
     ..Rule::DEFAULT
 };
 

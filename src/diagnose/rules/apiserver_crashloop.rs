@@ -14,8 +14,8 @@ pub(super) const RULE: Rule = Rule {
     tags: &[Tag::BlocksApi],
     check,
     explains: &[
-        Link::new("apiserver-down", crate::diagnose::families::causal_links::no_server),
-        Link::new("apiserver-unavailable", crate::diagnose::families::causal_links::no_server),
+        Consequence::new("apiserver-down", crate::diagnose::families::consequences::no_server),
+        Consequence::new("apiserver-unavailable", crate::diagnose::families::consequences::no_server),
     ],
     ..Rule::DEFAULT
 };

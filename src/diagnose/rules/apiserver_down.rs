@@ -26,9 +26,9 @@ pub(super) const RULE: Rule = Rule {
     tags: &[Tag::BlocksApi, Tag::Outage],
     check,
     explains: &[
-        Link::new("apiserver-unavailable", SAME),
-        Link::new("node-all-notready-same-time", crate::diagnose::families::causal_links::nobody_listens),
-        Link::new("kubelet-api-unreachable", SAME),
+        Consequence::new("apiserver-unavailable", SAME),
+        Consequence::new("node-all-notready-same-time", crate::diagnose::families::consequences::nobody_listens),
+        Consequence::new("kubelet-api-unreachable", SAME),
     ],
     ..Rule::DEFAULT
 };

@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::ApiServer, Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("apiserver-crashloop", SAME), Link::new("apiserver-etcd-unreachable", SAME)],
+    explains: &[Consequence::new("apiserver-crashloop", SAME), Consequence::new("apiserver-etcd-unreachable", SAME)],
     ..Rule::DEFAULT
 };
 

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::ApiServer, Site::Etcd],
     tags: &[Tag::BlocksApi, Tag::Outage],
     check,
-    explains: &[Link::new("leader-election-churn", RENEWALS)],
+    explains: &[Consequence::new("leader-election-churn", RENEWALS)],
     ..Rule::DEFAULT
 };
 

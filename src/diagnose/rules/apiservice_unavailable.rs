@@ -14,9 +14,9 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::ApiServer, Site::Service],
     check,
     explains: &[
-        Link::new("metrics-api-missing-cascade", METRICS),
-        Link::new("namespace-terminating-stuck", LEFT),
-        Link::new("hpa-unknown-metric", crate::diagnose::families::metrics::link_unread_metrics),
+        Consequence::new("metrics-api-missing-cascade", METRICS),
+        Consequence::new("namespace-terminating-stuck", LEFT),
+        Consequence::new("hpa-unknown-metric", crate::diagnose::families::metrics::explains_unread_metrics),
     ],
     ..Rule::DEFAULT
 };

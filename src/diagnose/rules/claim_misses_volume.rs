@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Storage],
     check: |input| pairs::mismatched(input).iter().filter_map(finding).collect(),
-    explains: &[Link::new("pvc-pending-no-class", SAME_CLAIM), Link::new("pvc-pending-class-missing", SAME_CLAIM)],
+    explains: &[Consequence::new("pvc-pending-no-class", SAME_CLAIM), Consequence::new("pvc-pending-class-missing", SAME_CLAIM)],
     ..Rule::DEFAULT
 };
 

@@ -21,11 +21,11 @@ pub(super) const RULE: Rule = Rule {
     absent_part: Some("cni"),
     check,
     explains: &[
-        Link::new("node-cni-not-initialised", NETWORK),
-        Link::new("node-not-ready", |_, cause, effect| cause.objects().any(|id| *id == effect.subject).then(|| say!(node_needs))),
-        Link::new("coredns-pending-no-cni", NETWORK),
-        Link::new("coredns-not-ready", NETWORK),
-        Link::new("pod-sandbox-failed", NETWORK),
+        Consequence::new("node-cni-not-initialised", NETWORK),
+        Consequence::new("node-not-ready", |_, cause, effect| cause.objects().any(|id| *id == effect.subject).then(|| say!(node_needs))),
+        Consequence::new("coredns-pending-no-cni", NETWORK),
+        Consequence::new("coredns-not-ready", NETWORK),
+        Consequence::new("pod-sandbox-failed", NETWORK),
     ],
     ..Rule::DEFAULT
 };

@@ -11,9 +11,9 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::State,
     check,
     explains: &[
-        Link::new("apiserver-down", GONE),
-        Link::new("kubelet-api-unreachable", GONE),
-        Link::new("kubeadm-failed", crate::diagnose::families::causal_links::kubeadm_waits),
+        Consequence::new("apiserver-down", GONE),
+        Consequence::new("kubelet-api-unreachable", GONE),
+        Consequence::new("kubeadm-failed", crate::diagnose::families::consequences::kubeadm_waits),
     ],
     ..Rule::DEFAULT
 };

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Dns],
     tags: &[Tag::Outage],
     check,
-    explains: &[Link::new("coredns-not-ready", DOWN)],
+    explains: &[Consequence::new("coredns-not-ready", DOWN)],
     ..Rule::DEFAULT
 };
 

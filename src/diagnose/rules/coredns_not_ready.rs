@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Dns],
     tags: &[Tag::Outage],
     check,
-    explains: &[Link::new("readiness-failing", misses_it), Link::new("running-not-ready", may_miss_it)],
+    explains: &[Consequence::new("readiness-failing", misses_it), Consequence::new("running-not-ready", may_miss_it)],
     ..Rule::DEFAULT
 };
 

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     phases: &[Phase::Schedule, Phase::Sandbox],
     site: &[Site::Dns],
     check,
-    explains: &[Link::new("sched-untolerated-taint", crate::diagnose::families::dns::is_server)],
+    explains: &[Consequence::new("sched-untolerated-taint", crate::diagnose::families::dns::is_server)],
     ..Rule::DEFAULT
 };
 

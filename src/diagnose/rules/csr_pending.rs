@@ -13,9 +13,9 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     check,
     explains: &[
-        Link::new("client-cert-expired", awaits_approval),
-        Link::new("node-unknown-lost-heartbeat", awaits_approval),
-        Link::new("node-not-ready", awaits_approval),
+        Consequence::new("client-cert-expired", awaits_approval),
+        Consequence::new("node-unknown-lost-heartbeat", awaits_approval),
+        Consequence::new("node-not-ready", awaits_approval),
     ],
     ..Rule::DEFAULT
 };

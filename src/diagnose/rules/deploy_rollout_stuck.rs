@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe deployment …; kubectl rollout status",
     depth: Depth::Outcome,
     check,
-    explains: &[Link::new("readiness-failing", waited_for), Link::new("running-not-ready", waited_for)],
+    explains: &[Consequence::new("readiness-failing", waited_for), Consequence::new("running-not-ready", waited_for)],
     ..Rule::DEFAULT
 };
 

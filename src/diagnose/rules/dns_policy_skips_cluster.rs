@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Pod, Site::Dns],
     tags: &[Tag::Outage],
     check,
-    explains: &[Link::new("host-unknown", SAME_WORKLOAD)],
+    explains: &[Consequence::new("host-unknown", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("x509-expired", ASKS), Link::new("apiserver-etcd-refused", ASKS)],
+    explains: &[Consequence::new("x509-expired", ASKS), Consequence::new("apiserver-etcd-refused", ASKS)],
     ..Rule::DEFAULT
 };
 

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("apiserver-crashloop", LOCAL), Link::new("apiserver-etcd-unreachable", LOCAL)],
+    explains: &[Consequence::new("apiserver-crashloop", LOCAL), Consequence::new("apiserver-etcd-unreachable", LOCAL)],
     ..Rule::DEFAULT
 };
 

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("apiserver-down", ASKED)],
+    explains: &[Consequence::new("apiserver-down", ASKED)],
     ..Rule::DEFAULT
 };
 

@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi],
     check,
-    explains: &[Link::new("leader-election-churn", STALL)],
+    explains: &[Consequence::new("leader-election-churn", STALL)],
     ..Rule::DEFAULT
 };
 

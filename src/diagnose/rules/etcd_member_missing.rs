@@ -16,13 +16,13 @@ pub(super) const RULE: Rule = Rule {
     tags: &[Tag::BlocksApi],
     check,
     explains: &[
-        Link::new("apiserver-etcd-local-missing", |_, cause, effect| {
+        Consequence::new("apiserver-etcd-local-missing", |_, cause, effect| {
             (node_of(&cause.subject.name, "etcd-") == node_of(&effect.subject.name, "kube-apiserver-")).then(|| say!(because_each_api))
         }),
-        Link::new("apiserver-crashloop", |_, cause, effect| {
+        Consequence::new("apiserver-crashloop", |_, cause, effect| {
             (node_of(&cause.subject.name, "etcd-") == node_of(&effect.subject.name, "kube-apiserver-")).then(|| say!(because_api_server))
         }),
-        Link::new("etcd-quorum-at-risk", |_, _, _| Some(say!(because_missing_member))),
+        Consequence::new("etcd-quorum-at-risk", |_, _, _| Some(say!(because_missing_member))),
     ],
     story,
     ..Rule::DEFAULT

@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Etcd],
     tags: &[Tag::BlocksApi, Tag::Outage],
     check,
-    explains: &[Link::new("leader-election-churn", WRITES)],
+    explains: &[Consequence::new("leader-election-churn", WRITES)],
     ..Rule::DEFAULT
 };
 

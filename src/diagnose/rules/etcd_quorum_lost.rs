@@ -14,11 +14,11 @@ pub(super) const RULE: Rule = Rule {
     tags: &[Tag::BlocksApi, Tag::CountsEtcdMembers, Tag::Outage],
     check,
     explains: &[
-        Link::new("apiserver-crashloop", |_, _, _| Some(say!(because_api_server))),
-        Link::new("apiserver-request-timeout-etcd", |_, _, _| Some(say!(because_etcd_cannot))),
-        Link::new("leader-election-churn", |_, _, _| Some(say!(because_leases_cannot))),
-        Link::new("node-all-notready-same-time", crate::diagnose::families::causal_links::nothing_stored),
-        Link::new("readyz-check-failed", crate::diagnose::families::causal_links::check_of_etcd),
+        Consequence::new("apiserver-crashloop", |_, _, _| Some(say!(because_api_server))),
+        Consequence::new("apiserver-request-timeout-etcd", |_, _, _| Some(say!(because_etcd_cannot))),
+        Consequence::new("leader-election-churn", |_, _, _| Some(say!(because_leases_cannot))),
+        Consequence::new("node-all-notready-same-time", crate::diagnose::families::consequences::nothing_stored),
+        Consequence::new("readyz-check-failed", crate::diagnose::families::consequences::check_of_etcd),
     ],
     ..Rule::DEFAULT
 };

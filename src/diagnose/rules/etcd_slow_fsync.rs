@@ -13,10 +13,10 @@ pub(super) const RULE: Rule = Rule {
     tags: &[Tag::BlocksApi],
     check,
     explains: &[
-        Link::new("leader-election-churn", LATE),
+        Consequence::new("leader-election-churn", LATE),
         // The whole k3s process exits when its controllers lose their lease.
-        Link::new("node-service-ends", LATE),
-        Link::new("apiserver-request-timeout-etcd", STALLS),
+        Consequence::new("node-service-ends", LATE),
+        Consequence::new("apiserver-request-timeout-etcd", STALLS),
     ],
     ..Rule::DEFAULT
 };

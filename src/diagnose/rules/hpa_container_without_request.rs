@@ -77,8 +77,8 @@ fn may_get_default(cluster: &Cluster, workload: &Spec, resource: &str) -> bool {
 
 /// Source: kubernetes/kubernetes `pkg/controller/podautoscaler/replica_calculator.go`, `calculatePodRequests`.
 fn finding(cluster: &Cluster, hpa: &Spec) -> Option<Candidate> {
-    let link = cluster.graph.links_from(&hpa.id).iter().find(|it| it.relation == Relation::Scales)?;
-    let workload = cluster.graph.spec(link.targets.first()?).filter(|it| it.is_complete() && may_fail(cluster, hpa))?;
+    let reference = cluster.graph.references_from(&hpa.id).iter().find(|it| it.relation == Relation::Scales)?;
+    let workload = cluster.graph.spec(reference.targets.first()?).filter(|it| it.is_complete() && may_fail(cluster, hpa))?;
     let pod = workload.pod_spec()?;
     let (target, name) = targets(hpa).into_iter().find_map(|target| {
         let is_measured = |it: &&Node| target.container.is_none_or(|name| it.text_at("name") == Some(name));

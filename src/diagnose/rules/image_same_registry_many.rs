@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Runtime, Site::Registry],
     check,
-    explains: &[Link::new("image-pull", |_, cause, effect| share_object(cause, effect).then(|| say!(because)))],
+    explains: &[Consequence::new("image-pull", |_, cause, effect| share_object(cause, effect).then(|| say!(because)))],
     ..Rule::DEFAULT
 };
 

@@ -7,7 +7,7 @@ use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_backend_missing as texts;
-use crate::model::graph::{Break, Link as Reference, Relation};
+use crate::model::graph::{Break, Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -20,8 +20,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let routes = input.graph.links().iter().filter(|it| it.relation == Relation::Routes);
-    let mut found: Vec<Candidate> = routes.filter_map(|link| of_link(input, link)).collect();
+    let routes = input.graph.references().iter().filter(|it| it.relation == Relation::Routes);
+    let mut found: Vec<Candidate> = routes.filter_map(|reference| of_reference(input, reference)).collect();
     found.dedup_by(|a, b| a.subject == b.subject);
     let known: BTreeSet<ObjectRef> = found.iter().map(|it| it.subject.clone()).collect();
     for route in input.others.values().filter(|it| !known.contains(&it.id)) {
@@ -67,12 +67,12 @@ fn unresolved(route: &Other) -> Option<(&str, Span)> {
     Some((named.or_else(listed)?, seen.span))
 }
 
-fn of_link(cluster: &Cluster, link: &Reference) -> Option<Candidate> {
-    let route = cluster.graph.spec(&link.from)?;
+fn of_reference(cluster: &Cluster, reference: &Reference) -> Option<Candidate> {
+    let route = cluster.graph.spec(&reference.from)?;
     // Other rules report a webhook or an APIService without its Service, together with what fails because of it.
-    let has_own_rule = route.id.kind.namespaced() == Some(false) && matches!(link.broken(), Some(Break::Missing(_)));
-    let it = misnamed(cluster, route, link).filter(|_| !has_own_rule && link.wanted.name != IMPLICIT_BACKEND)?;
-    let title = say!(title_points, route = described(&route.id), target = described(&link.wanted), but = it.but);
+    let has_own_rule = route.id.kind.namespaced() == Some(false) && matches!(reference.broken(), Some(Break::Missing(_)));
+    let it = misnamed(cluster, route, reference).filter(|_| !has_own_rule && reference.wanted.name != IMPLICIT_BACKEND)?;
+    let title = say!(title_points, route = described(&route.id), target = described(&reference.wanted), but = it.but);
     Some(draft(title, &route.id).confidence(it.confidence).also(it.also).fix(it.fix).proof(it.proof))
 }
 

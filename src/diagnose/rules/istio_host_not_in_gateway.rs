@@ -36,8 +36,8 @@ fn show(gateway: &Spec, purpose: Wording) -> Suggestion {
 
 fn finding(cluster: &Cluster, route: &Spec) -> Option<Candidate> {
     let hosts = route.root.at("spec.hosts").filter(|it| !it.has_placeholder())?.children();
-    let links: Vec<_> = cluster.graph.links_from(&route.id).iter().filter(|it| it.relation == Relation::Attaches).collect();
-    let gateways = links.iter().filter_map(|it| cluster.graph.spec(it.targets.first()?));
+    let references: Vec<_> = cluster.graph.references_from(&route.id).iter().filter(|it| it.relation == Relation::Attaches).collect();
+    let gateways = references.iter().filter_map(|it| cluster.graph.spec(it.targets.first()?));
     let refusing: Vec<&Spec> = gateways.filter(|it| is_istio(it) && refuses(it, route, hosts)).collect();
     let gateway = *refusing.first()?;
     let served = gateway.root.select("spec.servers.*.hosts.*");
@@ -50,7 +50,7 @@ fn finding(cluster: &Cluster, route: &Spec) -> Option<Candidate> {
         served = truncate(&list_names(served.iter().filter_map(|it| it.text())), 80)
     );
     // Another of its Gateways may serve the hosts.
-    let severity = if refusing.len() == links.len() { Severity::Warning } else { Severity::Info };
+    let severity = if refusing.len() == references.len() { Severity::Warning } else { Severity::Info };
     Some(
         Candidate::with_severity(severity, title)
             .about(&route.id)

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -n kube-system",
     depth: Depth::State,
     check,
-    explains: &[Link::new("kcm-crashloop", lost_it), Link::new("scheduler-crashloop", lost_it)],
+    explains: &[Consequence::new("kcm-crashloop", lost_it), Consequence::new("scheduler-crashloop", lost_it)],
     ..Rule::DEFAULT
 };
 

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Pod],
     tags: &[Tag::Outage],
     check: |input| input.graph.workloads().filter_map(|workload| finding(input, workload)).collect(),
-    explains: &[Link::new("probe-misconfigured", SAME_WORKLOAD)],
+    explains: &[Consequence::new("probe-misconfigured", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     is_symptom: true,
     check,
-    explains: &[Link::new("hpa-unknown-metric", crate::diagnose::families::metrics::link_unread_metrics)],
+    explains: &[Consequence::new("hpa-unknown-metric", crate::diagnose::families::metrics::explains_unread_metrics)],
     ..Rule::DEFAULT
 };
 

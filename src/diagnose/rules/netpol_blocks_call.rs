@@ -27,7 +27,7 @@ const MAX_CANDIDATES: usize = 50;
 
 /// A call that no pod behind the Service receives.
 struct Blocked<'a> {
-    link: &'a graph::Link,
+    reference: &'a graph::Reference,
     caller: End<'a>,
     callee: End<'a>,
     port: Port<'a>,
@@ -41,10 +41,10 @@ fn findings(input: &Input<'_>) -> Vec<Candidate> {
     let policies = Policies::new(input);
     let mut backends = BTreeMap::new();
     let mut found: Vec<Candidate> = Vec::new();
-    for link in input.graph.links().iter().filter(|it| it.relation == Relation::Calls && it.state == State::Resolved) {
-        let Some(service) = link.targets.first().and_then(|id| input.graph.spec(id)) else { continue };
+    for reference in input.graph.references().iter().filter(|it| it.relation == Relation::Calls && it.state == State::Resolved) {
+        let Some(service) = reference.targets.first().and_then(|id| input.graph.spec(id)) else { continue };
         let callees: &Vec<End<'_>> = backends.entry(&service.id).or_insert_with(|| End::all_selected(input, &service.id));
-        found.extend(blocked(input, &policies, link, service, callees).and_then(|it| blocked_call(input, &it)));
+        found.extend(blocked(input, &policies, reference, service, callees).and_then(|it| blocked_call(input, &it)));
     }
     let mut by_namespace: BTreeMap<Option<&str>, Vec<End<'_>>> = BTreeMap::new();
     for workload in input.graph.workloads() {
@@ -61,12 +61,12 @@ fn findings(input: &Input<'_>) -> Vec<Candidate> {
 fn blocked<'a>(
     cluster: &'a Cluster,
     policies: &Policies<'a>,
-    link: &'a graph::Link,
+    reference: &'a graph::Reference,
     service: &'a Spec,
     callees: &[End<'a>],
 ) -> Option<Blocked<'a>> {
-    let caller = End::new(cluster, &link.from);
-    let written = link.port.as_ref().and_then(Node::literal);
+    let caller = End::new(cluster, &reference.from);
+    let written = reference.port.as_ref().and_then(Node::literal);
     let mut service_ports = service.service_ports();
     service_ports.retain(|it| written.is_none_or(|port| it.is(port)));
     let mut first = None;
@@ -87,7 +87,7 @@ fn blocked<'a>(
         }
     }
     let (callee, port, block) = first?;
-    Some(Blocked { link, caller, callee: callee.clone(), port, block })
+    Some(Blocked { reference, caller, callee: callee.clone(), port, block })
 }
 
 /// Whether a pod has started, and is not ready or logs an error.
@@ -97,7 +97,7 @@ fn is_failing(input: &Input<'_>, pod: &Pod) -> bool {
 }
 
 fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
-    let Blocked { link, caller, callee, port, block } = call;
+    let Blocked { reference, caller, callee, port, block } = call;
     let (from, to, policy) = (caller.id?, callee.id?, block.policy);
     // A lone deny-all is usually pasted without the policies that open it again.
     let is_doubtful =
@@ -111,7 +111,8 @@ fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
     let title = say!(title_networkpolicy_blocks, policy = policy.name(), from = from.name, to = to.name, port);
     let peer = if block.direction == Direction::Ingress { caller } else { callee };
     let (fix, edit) = fix(input, call, peer, &from.name, &to.name);
-    let mut proof = Proof::new(nearest_line(block), say!(note_policy_not)).and(link.field.span, say!(note_calls_address, from = from.name));
+    let mut proof =
+        Proof::new(nearest_line(block), say!(note_policy_not)).and(reference.field.span, say!(note_calls_address, from = from.name));
     if let Some(label) =
         peer.spec.and_then(Spec::pod_labels).and_then(|it| it.children().first()).filter(|_| matches!(block.miss, Miss::Peer(_)))
     {
@@ -121,8 +122,8 @@ fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
         .likely()
         .about(&policy.id)
         .also(vec![from.clone(), to.clone()])
-        .calls(from, &link.wanted)
-        .why(say!(why_connections_service, instead = allows_instead(block), from = from.name, service = link.wanted.name))
+        .calls(from, &reference.wanted)
+        .why(say!(why_connections_service, instead = allows_instead(block), from = from.name, service = reference.wanted.name))
         .fix(fix)
         .run(list_policies(policy))
         .proof(proof.with_edit(edit));
@@ -130,10 +131,10 @@ fn blocked_call(input: &Input<'_>, call: &Blocked<'_>) -> Option<Candidate> {
 }
 
 fn fix(cluster: &Cluster, call: &Blocked<'_>, peer: &End<'_>, from: &str, to: &str) -> (Wording, Option<Edit>) {
-    let Blocked { link, port, block, .. } = call;
+    let Blocked { reference, port, block, .. } = call;
     if let (Miss::Port(item), Some(number)) = (block.miss, port.number)
         && let Some(field) = item.get("port").filter(|it| it.int().is_some_and(|own| own != number))
-        && field.int() == link.port.as_ref().and_then(Node::int)
+        && field.int() == reference.port.as_ref().and_then(Node::int)
     {
         let fix = say!(fix_allow_port, number);
         let servers = cluster.graph.selected_workloads(cluster, &block.policy.id).into_iter().chain(call.callee.spec);

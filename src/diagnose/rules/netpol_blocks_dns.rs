@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Pod, Site::Dns],
     tags: &[Tag::Outage],
     check: findings,
-    explains: &[Link::new("host-unknown", UNASKED), Link::new("dns-no-answer", UNASKED)],
+    explains: &[Consequence::new("host-unknown", UNASKED), Consequence::new("dns-no-answer", UNASKED)],
     ..Rule::DEFAULT
 };
 

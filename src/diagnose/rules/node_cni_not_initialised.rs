@@ -18,10 +18,10 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Kubelet, Site::Network],
     check,
     explains: &[
-        Link::new("crashloop", agent),
-        Link::new("exit-137-oom", agent),
-        Link::new("image-pull", agent),
-        Link::new("config-error", agent),
+        Consequence::new("crashloop", agent),
+        Consequence::new("exit-137-oom", agent),
+        Consequence::new("image-pull", agent),
+        Consequence::new("config-error", agent),
     ],
     ..Rule::DEFAULT
 };

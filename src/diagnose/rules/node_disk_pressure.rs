@@ -12,10 +12,10 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Node],
     check: |input| check(input, "node-disk-pressure", "DiskPressure", &WORDS),
     explains: &[
-        Link::new("pod-evicted", crate::diagnose::families::causal_links::evicts),
-        Link::new("sched-untolerated-taint", crate::diagnose::families::causal_links::pressure_taint),
-        Link::new("etcd-crashloop", crate::diagnose::families::causal_links::disk_of_etcd),
-        Link::new("image-pull", crate::diagnose::families::causal_links::full_disk),
+        Consequence::new("pod-evicted", crate::diagnose::families::consequences::evicts),
+        Consequence::new("sched-untolerated-taint", crate::diagnose::families::consequences::pressure_taint),
+        Consequence::new("etcd-crashloop", crate::diagnose::families::consequences::disk_of_etcd),
+        Consequence::new("image-pull", crate::diagnose::families::consequences::full_disk),
     ],
     ..Rule::DEFAULT
 };

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Kubelet],
     check,
-    explains: &[Link::new("node-disk-pressure", |_, cause, effect| effect.is_about(&cause.subject).then(|| say!(because)))],
+    explains: &[Consequence::new("node-disk-pressure", |_, cause, effect| effect.is_about(&cause.subject).then(|| say!(because)))],
     ..Rule::DEFAULT
 };
 

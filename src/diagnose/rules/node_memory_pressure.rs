@@ -12,9 +12,9 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Node],
     check: |input| check(input, "node-memory-pressure", "MemoryPressure", &WORDS),
     explains: &[
-        Link::new("pod-evicted", crate::diagnose::families::causal_links::evicts),
-        Link::new("sched-untolerated-taint", crate::diagnose::families::causal_links::pressure_taint),
-        Link::new("exit-137-node-oom", crate::diagnose::families::causal_links::same_node),
+        Consequence::new("pod-evicted", crate::diagnose::families::consequences::evicts),
+        Consequence::new("sched-untolerated-taint", crate::diagnose::families::consequences::pressure_taint),
+        Consequence::new("exit-137-node-oom", crate::diagnose::families::consequences::same_node),
     ],
     ..Rule::DEFAULT
 };

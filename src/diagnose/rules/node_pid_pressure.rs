@@ -12,8 +12,8 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Node],
     check: |input| check(input, "node-pid-pressure", "PIDPressure", &WORDS),
     explains: &[
-        Link::new("pod-evicted", crate::diagnose::families::causal_links::evicts),
-        Link::new("sched-untolerated-taint", crate::diagnose::families::causal_links::pressure_taint),
+        Consequence::new("pod-evicted", crate::diagnose::families::consequences::evicts),
+        Consequence::new("sched-untolerated-taint", crate::diagnose::families::consequences::pressure_taint),
     ],
     ..Rule::DEFAULT
 };

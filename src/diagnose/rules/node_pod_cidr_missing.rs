@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Node],
     check: |input| finding(input).into_iter().collect(),
-    explains: &[Link::new("node-cni-not-initialised", AGENT), Link::new("crashloop", AGENT)],
+    explains: &[Consequence::new("node-cni-not-initialised", AGENT), Consequence::new("crashloop", AGENT)],
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,6 @@
 //! Entries of the catalogue that are also listed as rules. The entry with the same id has the patterns and the advice; here are its effects.
 
-use crate::diagnose::families::metrics::link_unread_metrics;
+use crate::diagnose::families::metrics::explains_unread_metrics;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_of_entries as texts;
 
@@ -20,9 +20,9 @@ pub(super) const ENTRIES: [Rule; 4] = [
         summary: texts::metrics_server_kubelet_san(),
         needs: "kubectl logs -n kube-system deploy/metrics-server",
         explains: &[
-            Link::new("apiservice-unavailable", LACKS_METRICS),
-            Link::new("metrics-api-missing-cascade", LACKS_METRICS),
-            Link::new("hpa-unknown-metric", link_unread_metrics),
+            Consequence::new("apiservice-unavailable", LACKS_METRICS),
+            Consequence::new("metrics-api-missing-cascade", LACKS_METRICS),
+            Consequence::new("hpa-unknown-metric", explains_unread_metrics),
         ],
         ..Rule::ENTRY
     },

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     phases: &[Phase::Schedule],
     is_symptom: true,
     check,
-    explains: &[Link::new("openshift-operator-degraded", OPERATOR), Link::new("node-cordoned", CORDON)],
+    explains: &[Consequence::new("openshift-operator-degraded", OPERATOR), Consequence::new("node-cordoned", CORDON)],
     ..Rule::DEFAULT
 };
 

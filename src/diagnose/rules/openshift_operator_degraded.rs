@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     check,
     relays: true,
-    explains: &[Link::new("openshift-operator-degraded", ROUTE)],
+    explains: &[Consequence::new("openshift-operator-degraded", ROUTE)],
     ..Rule::DEFAULT
 };
 

@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 /// `None` if the text does not show the number, or an autoscaler changes it.
 fn replicas(cluster: &Cluster, workload: &Spec) -> Option<i64> {
     let has_replicas = matches!(workload.id.kind, Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::ReplicationController);
-    if !has_replicas || !workload.is_complete() || cluster.graph.links_to(&workload.id).any(|it| it.relation == Relation::Scales) {
+    if !has_replicas || !workload.is_complete() || cluster.graph.references_to(&workload.id).any(|it| it.relation == Relation::Scales) {
         return None;
     }
     workload.root.at("spec.replicas").map_or(Some(1), Node::int)

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Pod, Site::ApiServer],
     check,
-    explains: &[Link::new("dns-no-answer", same_pod)],
+    explains: &[Consequence::new("dns-no-answer", same_pod)],
     ..Rule::DEFAULT
 };
 

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod],
     check,
-    explains: &[Link::new("probe-misconfigured", SAME_WORKLOAD)],
+    explains: &[Consequence::new("probe-misconfigured", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

@@ -3,7 +3,7 @@
 use crate::base::span::Span;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_quota_headroom as texts;
-use crate::model::graph::{Break, Link as Reference};
+use crate::model::graph::{Break, Reference};
 use crate::model::quantity::milli;
 use crate::model::query::services::{selector, selects_pods_of};
 
@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get quota -A, kubectl describe quota …",
     depth: Depth::Cause,
     check: |input| input.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(input, quota)).collect(),
-    explains: &[Link::new("call-target-broken", NO_SERVICE), Link::new("ingress-backend-missing", NO_SERVICE)],
+    explains: &[Consequence::new("call-target-broken", NO_SERVICE), Consequence::new("ingress-backend-missing", NO_SERVICE)],
     ..Rule::DEFAULT
 };
 
@@ -20,7 +20,8 @@ pub(super) const RULE: Rule = Rule {
 const NO_SERVICE: Because = |cluster, cause, effect| {
     let is_missing = |it: &Reference| it.wanted.kind == Kind::Service && matches!(it.broken(), Some(Break::Missing(_)));
     let is_refused = |it: &Reference| is_missing(it) && it.wanted.namespace == cause.subject.namespace;
-    (cause.severity > Severity::Info && cluster.graph.links_from(&effect.subject).iter().any(is_refused)).then(|| say!(quota_allows_no))
+    (cause.severity > Severity::Info && cluster.graph.references_from(&effect.subject).iter().any(is_refused))
+        .then(|| say!(quota_allows_no))
 };
 
 fn finding(cluster: &Cluster, quota: &Other) -> Option<Candidate> {

@@ -7,7 +7,7 @@ use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, describe, described, is_unchosen, is_working, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_reference_broken as texts;
-use crate::model::graph::{Break, Link as Reference, Relation, closest};
+use crate::model::graph::{Break, Reference, Relation, closest};
 use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     phases: &[Phase::Create, Phase::Mount, Phase::Configure, Phase::Run, Phase::Ready],
     check,
-    explains: &[Link::new("mount-missing-secret-cm", SAME_WORKLOAD)],
+    explains: &[Consequence::new("mount-missing-secret-cm", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 
@@ -25,16 +25,16 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     let is_own = |it: &&Reference| matches!(it.relation, Relation::Needs | Relation::Uses | Relation::Scales | Relation::Attaches);
     let mut found: Vec<Candidate> = Vec::new();
     let mut seen = BTreeSet::new();
-    for link in input.graph.links().iter().filter(is_own).filter(|it| it.broken().is_some()) {
-        let Some(holder) = input.graph.spec(&link.from).filter(|it| !is_working(input, it)) else { continue };
-        let finding = match link.broken() {
-            Some(Break::NoKey(key)) => of_key(input, holder, link, key),
-            _ => of_name(input, holder, link),
+    for reference in input.graph.references().iter().filter(is_own).filter(|it| it.broken().is_some()) {
+        let Some(holder) = input.graph.spec(&reference.from).filter(|it| !is_working(input, it)) else { continue };
+        let finding = match reference.broken() {
+            Some(Break::NoKey(key)) => of_key(input, holder, reference, key),
+            _ => of_name(input, holder, reference),
         };
-        let Some(finding) = finding.filter(|_| !is_unchosen(input, holder) || is_stopped(input, holder, link)) else { continue };
-        if seen.insert((&link.from, &link.wanted)) {
+        let Some(finding) = finding.filter(|_| !is_unchosen(input, holder) || is_stopped(input, holder, reference)) else { continue };
+        if seen.insert((&reference.from, &reference.wanted)) {
             found.push(finding);
-        } else if let Some(first) = found.iter_mut().rfind(|it| it.subject == link.from && it.also == finding.also) {
+        } else if let Some(first) = found.iter_mut().rfind(|it| it.subject == reference.from && it.also == finding.also) {
             // The fix is complete only with every line.
             first.evidence =
                 finding.evidence.edits().iter().fold(first.evidence.clone(), |proof, edit| proof.with_edit(Some(edit.clone())));
@@ -44,31 +44,33 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 }
 
 /// Whether pods of the holder wait to start, as they do for a reference like this.
-fn is_stopped(cluster: &Cluster, holder: &Spec, link: &Reference) -> bool {
+fn is_stopped(cluster: &Cluster, holder: &Spec, reference: &Reference) -> bool {
     let waits = |pod: &Pod| pod.is_well() == Some(false) && !pod.is_over() && pod.restarts.as_ref().is_none_or(|it| it.value.count == 0);
-    link.relation == Relation::Needs
-        && !matches!(link.broken(), Some(Break::Missing(_)))
+    reference.relation == Relation::Needs
+        && !matches!(reference.broken(), Some(Break::Missing(_)))
         && cluster.graph.pods_of(cluster, holder).any(waits)
 }
 
 /// Whether an event or a container's state names the missing object. The rules for those messages then have the answer.
-fn is_reported(input: &Input<'_>, link: &Reference) -> bool {
-    let quoted = format!("\"{}\"", link.wanted.name);
+fn is_reported(input: &Input<'_>, reference: &Reference) -> bool {
+    let quoted = format!("\"{}\"", reference.wanted.name);
     let containers = input.noteworthy_pods().flat_map(|pod| &pod.containers).filter_map(|it| it.message.as_ref());
     input.events().map(|it| &it.message).chain(containers.map(|it| &it.value)).any(|message| message.contains(&quoted))
 }
 
-fn of_name(input: &Input<'_>, holder: &Spec, link: &Reference) -> Option<Candidate> {
-    let is_missing = matches!(link.broken(), Some(Break::Missing(_)));
+fn of_name(input: &Input<'_>, holder: &Spec, reference: &Reference) -> Option<Candidate> {
+    let is_missing = matches!(reference.broken(), Some(Break::Missing(_)));
     // Governing Services, classes, scale targets and certificates have rules of their own, which know when the absence does harm.
-    let has_own_rule = match link.wanted.kind {
+    let has_own_rule = match reference.wanted.kind {
         Kind::Service => true,
-        _ if link.wanted.kind == Kind::StorageClass || link.relation == Relation::Scales => holder.form != Form::Manifest || is_missing,
-        _ => is_missing && (link.relation == Relation::Uses || is_reported(input, link)),
+        _ if reference.wanted.kind == Kind::StorageClass || reference.relation == Relation::Scales => {
+            holder.form != Form::Manifest || is_missing
+        }
+        _ => is_missing && (reference.relation == Relation::Uses || is_reported(input, reference)),
     };
     let has_run = input.graph.pods_of(input, holder).any(|pod| pod.restarts.as_ref().is_some_and(|it| it.value.count > 0));
-    let it = misnamed(input, holder, link).filter(|_| !has_own_rule && !has_run)?;
-    let why = match (link.relation, &link.wanted.kind) {
+    let it = misnamed(input, holder, reference).filter(|_| !has_own_rule && !has_run)?;
+    let why = match (reference.relation, &reference.wanted.kind) {
         (Relation::Needs, Kind::ServiceAccount) => {
             say!(why_api_server_rejects)
         }
@@ -82,7 +84,7 @@ fn of_name(input: &Input<'_>, holder: &Spec, link: &Reference) -> Option<Candida
         }
         _ => say!(why_api_server_accepts),
     };
-    let title = say!(title_refers, holder = described(&holder.id), target = described(&link.wanted), but = it.but);
+    let title = say!(title_refers, holder = described(&holder.id), target = described(&reference.wanted), but = it.but);
     Some(
         Candidate::warning(title)
             .confidence(it.confidence)
@@ -90,13 +92,13 @@ fn of_name(input: &Input<'_>, holder: &Spec, link: &Reference) -> Option<Candida
             .also(it.also)
             .why(why)
             .fix(it.fix)
-            .run(list(&link.wanted, say!(names_exist)))
+            .run(list(&reference.wanted, say!(names_exist)))
             .proof(it.proof),
     )
 }
 
-fn of_key(cluster: &Cluster, holder: &Spec, link: &Reference, key: &Node) -> Option<Candidate> {
-    let target = cluster.graph.spec(link.targets.first()?)?;
+fn of_key(cluster: &Cluster, holder: &Spec, reference: &Reference, key: &Node) -> Option<Candidate> {
+    let target = cluster.graph.spec(reference.targets.first()?)?;
     let (entries, wanted) = (target.data_entries(), key.text()?);
     let keys = || entries.iter().map(|it| it.key.as_str());
     let similar = closest(wanted, keys());

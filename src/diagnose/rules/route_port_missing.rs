@@ -4,7 +4,7 @@ use crate::diagnose::families::broken_names::{meant_port, printed_ports};
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_route_port_missing as texts;
-use crate::model::graph::{Break, Link as Reference, Relation};
+use crate::model::graph::{Break, Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -12,17 +12,17 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Entry, Site::Service],
     check: |input| {
-        let broken = input.graph.links().iter().filter(|it| it.relation == Relation::Routes && it.broken() == Some(&Break::NoPort));
-        let mut found: Vec<Candidate> = broken.filter_map(|link| finding(input, link)).collect();
+        let broken = input.graph.references().iter().filter(|it| it.relation == Relation::Routes && it.broken() == Some(&Break::NoPort));
+        let mut found: Vec<Candidate> = broken.filter_map(|reference| finding(input, reference)).collect();
         found.dedup_by(|a, b| a.subject == b.subject && a.also == b.also);
         found
     },
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, link: &Reference) -> Option<Candidate> {
-    let (route, service) = (cluster.graph.spec(&link.from)?, cluster.graph.spec(link.targets.first()?)?);
-    let field = link.port.as_ref()?;
+fn finding(cluster: &Cluster, reference: &Reference) -> Option<Candidate> {
+    let (route, service) = (cluster.graph.spec(&reference.from)?, cluster.graph.spec(reference.targets.first()?)?);
+    let field = reference.port.as_ref()?;
     let port = field.text()?;
     let ports = service.service_ports();
     let meant = meant_port(service, port);

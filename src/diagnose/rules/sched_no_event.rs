@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
     phases: &[Phase::Schedule],
     site: &[Site::Scheduler],
     check,
-    explains: &[Link::new("coredns-not-ready", |input, cause, effect| {
+    explains: &[Consequence::new("coredns-not-ready", |input, cause, effect| {
         (no_nodes(input).is_some() && cause.is_about(&effect.subject)).then(|| say!(dns_has_no_node))
     })],
     ..Rule::DEFAULT

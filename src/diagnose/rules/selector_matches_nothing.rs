@@ -4,22 +4,22 @@ use crate::diagnose::families::selection::mismatch;
 use crate::diagnose::families::wiring::{described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_selector_matches_nothing as texts;
-use crate::model::graph::{Link as Reference, Relation};
+use crate::model::graph::{Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "manifests; kubectl get servicemonitors,pdb,networkpolicies,svc,deploy -o yaml",
     depth: Depth::Cause,
     check: |input| {
-        let selectors = input.graph.links().iter().filter(|it| it.relation == Relation::Selects && it.from.kind != Kind::Service);
-        selectors.filter_map(|link| finding(input, link)).collect()
+        let selectors = input.graph.references().iter().filter(|it| it.relation == Relation::Selects && it.from.kind != Kind::Service);
+        selectors.filter_map(|reference| finding(input, reference)).collect()
     },
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, link: &Reference) -> Option<Candidate> {
-    let holder = cluster.graph.spec(&link.from).filter(|it| !is_unchosen(cluster, it))?;
-    let it = mismatch(cluster, holder, link)?;
+fn finding(cluster: &Cluster, reference: &Reference) -> Option<Candidate> {
+    let holder = cluster.graph.spec(&reference.from).filter(|it| !is_unchosen(cluster, it))?;
+    let it = mismatch(cluster, holder, reference)?;
     let target = it.target?;
     // A policy or a budget may be meant for pods that come later, and nothing stops working without it.
     let (severity, why) = match holder.id.kind {
@@ -29,7 +29,7 @@ fn finding(cluster: &Cluster, link: &Reference) -> Option<Candidate> {
         _ => (Severity::Warning, say!(why_prometheus_scrapes)),
     };
     let title = say!(title, holder = described(&holder.id), wanted = it.wanted, but = it.but);
-    let labels = command!("kubectl get {kind}{of} --show-labels", kind = link.wanted.kind.plural(), of = namespace_flag(&holder.id));
+    let labels = command!("kubectl get {kind}{of} --show-labels", kind = reference.wanted.kind.plural(), of = namespace_flag(&holder.id));
     Some(
         Candidate::with_severity(severity, title)
             .confidence(it.confidence)

@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::Pod, Site::Config],
     check,
-    explains: &[Link::new("service-variable-taken", SAME_WORKLOAD), Link::new("program-exception", SAME_WORKLOAD)],
+    explains: &[Consequence::new("service-variable-taken", SAME_WORKLOAD), Consequence::new("program-exception", SAME_WORKLOAD)],
     ..Rule::DEFAULT
 };
 

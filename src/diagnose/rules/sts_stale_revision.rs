@@ -14,9 +14,9 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Pod],
     check: |input| input.others_of(&Kind::StatefulSet).filter_map(|set| finding(input, set)).collect(),
     explains: &[
-        Link::new("exit-137-oom", SAME_WORKLOAD),
-        Link::new("db-config-wrong", SAME_WORKLOAD),
-        Link::new("program-gives-up", SAME_WORKLOAD),
+        Consequence::new("exit-137-oom", SAME_WORKLOAD),
+        Consequence::new("db-config-wrong", SAME_WORKLOAD),
+        Consequence::new("program-gives-up", SAME_WORKLOAD),
     ],
     ..Rule::DEFAULT
 };

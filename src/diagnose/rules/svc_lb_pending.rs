@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
-use crate::diagnose::families::service_lb::{link_own_pods, port_holder};
+use crate::diagnose::families::service_lb::{explains_own_pods, port_holder};
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_lb_pending as texts;
@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Entry],
     check,
-    explains: &[Link::new("hostport-conflict", own_pods), Link::new("sched-no-event", own_pods)],
+    explains: &[Consequence::new("hostport-conflict", own_pods), Consequence::new("sched-no-event", own_pods)],
     ..Rule::DEFAULT
 };
 
@@ -115,7 +115,7 @@ fn finding(input: &Input<'_>, service: &Other) -> Option<Candidate> {
 
 /// A wait that is still normal explains nothing.
 fn own_pods(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    link_own_pods(input, cause, effect).filter(|_| cause.severity > Severity::Info)
+    explains_own_pods(input, cause, effect).filter(|_| cause.severity > Severity::Info)
 }
 
 fn still_waits(service: &Other, line: Span) -> Candidate {

@@ -50,7 +50,7 @@ fn by_log(cluster: &Cluster, service: &Spec) -> Option<Candidate> {
         return None;
     }
     let proof = Proof::new(target.span, say!(note_target_port)).and(listener.span, say!(note_listens));
-    let is_used = cluster.graph.links_to(&service.id).next().is_some();
+    let is_used = cluster.graph.references_to(&service.id).next().is_some();
     let title = say!(title_listens, name, wanted, workload = described(&workload.id), port = listener.port);
     Some(
         Candidate::with_severity(if is_used { Severity::Critical } else { Severity::Warning }, title)

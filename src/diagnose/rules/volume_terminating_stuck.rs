@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     is_symptom: true,
     site: &[Site::Storage],
     check,
-    explains: &[Link::new("volume-terminating-stuck", |input, cause, effect| {
+    explains: &[Consequence::new("volume-terminating-stuck", |input, cause, effect| {
         let claim = [cause.subject.namespace.as_deref().unwrap_or_default(), "/", cause.subject.name.as_str()].concat();
         let bound = |id| input.others.get(id).and_then(|it| it.known_at("spec.claimRef.name")).is_some_and(|it| it.value == claim);
         effect.objects().all(bound).then(|| say!(volume_deleted_only))

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     site: &[Site::ApiServer, Site::Service],
     check,
-    explains: &[Link::new("webhook-backend-down", SAME)],
+    explains: &[Consequence::new("webhook-backend-down", SAME)],
     ..Rule::DEFAULT
 };
 

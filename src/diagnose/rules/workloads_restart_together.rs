@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl get pods",
     depth: Depth::State,
-    explains: &[Link::new(EFFECT, |_, cause, effect| cause.is_about(&effect.subject).then(|| say!(because)))],
+    explains: &[Consequence::new(EFFECT, |_, cause, effect| cause.is_about(&effect.subject).then(|| say!(because)))],
     for_effects: Some(|input, others| finding(input, others).into_iter().collect()),
     ..Rule::DEFAULT
 };

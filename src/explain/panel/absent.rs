@@ -17,9 +17,9 @@ const MAX_PODS: usize = 100;
 pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     draft.inspection().is_down = true;
-    let links: Vec<_> = cluster.graph.links().iter().filter(|it| it.wanted == *id).collect();
+    let references: Vec<_> = cluster.graph.references().iter().filter(|it| it.wanted == *id).collect();
     let is_reported = is_reported_missing(cluster, id);
-    if links.is_empty() && !is_reported && !draft.has_findings() {
+    if references.is_empty() && !is_reported && !draft.has_findings() {
         return unknown(draft, &id.name);
     }
     draft.title_of_object(id);
@@ -30,7 +30,7 @@ pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef) {
             "这台主机在集群之外，文本中没有它的状态。"
         ));
     }
-    let why = links.iter().find_map(|it| it.broken());
+    let why = references.iter().find_map(|it| it.broken());
     let (kind, name) = (id.kind.name(), id.name.as_str());
     let sentence = match why {
         Some(Break::NearMiss(other)) => phrase!(

@@ -4,7 +4,7 @@ use crate::base::i18n::Phrase;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
 use crate::explain::panel::unknown;
-use crate::model::graph::{Link, Relation, State};
+use crate::model::graph::{Reference, Relation, State};
 use crate::model::part::PartId;
 use crate::{phrase, text};
 
@@ -13,9 +13,9 @@ const MAX_PROOFS: usize = 4;
 
 /// `name` is that of the arrow's group.
 pub fn arrow(draft: &mut Draft<'_>, part: &PartId, name: &str) {
-    let is_own = |it: &&Link| name.ends_with(&it.wanted.name) && PartId::arrow(&it.from, &it.wanted) == *part;
-    let links: Vec<&Link> = draft.cluster().graph.links().iter().filter(is_own).take(MAX_PROOFS).collect();
-    let Some(first) = links.first() else { return unknown(draft, name) };
+    let is_own = |it: &&Reference| name.ends_with(&it.wanted.name) && PartId::arrow(&it.from, &it.wanted) == *part;
+    let references: Vec<&Reference> = draft.cluster().graph.references().iter().filter(is_own).take(MAX_PROOFS).collect();
+    let Some(first) = references.first() else { return unknown(draft, name) };
     let (from, ends) = (first.from.workload().1, first.ends());
     let to = ends.first().map_or("", |it| it.workload().1);
     let kind = match first.relation {
@@ -24,8 +24,8 @@ pub fn arrow(draft: &mut Draft<'_>, part: &PartId, name: &str) {
         _ => text!("Reference", "引用"),
     };
     draft.title(Phrase::untranslated(format!("{from} → {to}")), kind);
-    for link in &links {
-        draft.add_evidence(link.field.span, link.purpose());
+    for reference in &references {
+        draft.add_evidence(reference.field.span, reference.purpose());
     }
     draft.add_sentence(phrase!("{from} {purpose}.", "{from} {purpose}。", from = from, purpose = first.purpose()));
     if first.state == State::NotPasted && !first.wanted.is_outside_host() {

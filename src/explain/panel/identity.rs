@@ -84,9 +84,11 @@ fn of_workload(cluster: &Cluster, id: &ObjectRef) -> Option<Phrase> {
 
 fn with_calls(cluster: &Cluster, workload: &Spec, mut text: Phrase) -> Phrase {
     let graph = &cluster.graph;
-    let incoming = graph.services_of(&workload.id).flat_map(|service| graph.links_to(service));
-    let callers: BTreeSet<&str> =
-        incoming.filter(|link| link.relation.is_call() || link.relation == Relation::Routes).map(|link| link.from.workload().1).collect();
+    let incoming = graph.services_of(&workload.id).flat_map(|service| graph.references_to(service));
+    let callers: BTreeSet<&str> = incoming
+        .filter(|reference| reference.relation.is_call() || reference.relation == Relation::Routes)
+        .map(|reference| reference.from.workload().1)
+        .collect();
     if !callers.is_empty() {
         text = phrase!(
             "{text} It gets requests from {names}.",
@@ -95,8 +97,12 @@ fn with_calls(cluster: &Cluster, workload: &Spec, mut text: Phrase) -> Phrase {
             names = list_names(callers.into_iter())
         );
     }
-    let callees: BTreeSet<&str> =
-        graph.links_from(&workload.id).iter().filter(|link| link.relation.is_call()).map(|link| link.wanted.name.as_str()).collect();
+    let callees: BTreeSet<&str> = graph
+        .references_from(&workload.id)
+        .iter()
+        .filter(|reference| reference.relation.is_call())
+        .map(|reference| reference.wanted.name.as_str())
+        .collect();
     if !callees.is_empty() {
         text = phrase!("{text} It calls {names}.", "{text}它调用 {names}。", text = text, names = list_names(callees.into_iter()));
     }

@@ -51,7 +51,7 @@ impl Kept {
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
         }
         for cluster in report.states() {
-            let calls = cluster.graph.links().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));
+            let calls = cluster.graph.references().iter().filter(|it| matches!(it.relation, Relation::Connects | Relation::CallsOutside));
             log_lines.extend(calls.map(|it| (place(it.field.span), 0)));
             log_lines.extend(counted_lines(cluster).into_iter().chain(recoveries(cluster)).map(|line| (place(line), 0)));
             // The time of a repair is the newest time in the text.

@@ -189,7 +189,7 @@ impl Reduction {
     }
 
     fn learn_calls(&mut self, cluster: &Cluster) {
-        for call in cluster.graph.links().iter().filter(|link| link.relation == Relation::Calls && link.state == State::Resolved) {
+        for call in cluster.graph.references().iter().filter(|link| link.relation == Relation::Calls && link.state == State::Resolved) {
             let mut address = call.wanted.name.clone();
             if let Some(namespace) = call.wanted.namespace.as_ref().filter(|_| call.wanted.namespace != call.from.namespace) {
                 address = format!("{address}.{namespace}");

@@ -187,7 +187,7 @@ fn claims(report: &Report) -> impl Iterator<Item = Claim<'_>> {
     let findings = diagnosis.findings.iter().map(|it| (Some(&it.subject), it.title.en.as_str()));
     let impacts = diagnosis.incidents.iter().flat_map(|it| &it.hit).map(|it| (None, it.en.as_str()));
     let errors = diagnosis.unexplained.iter().map(|it| (Some(&it.subject), it.message.as_str()));
-    let broken = report.cluster.graph.links().iter().filter(|it| matches!(it.state, State::Broken(_)));
+    let broken = report.cluster.graph.references().iter().filter(|it| matches!(it.state, State::Broken(_)));
     findings.chain(impacts).chain(errors).chain(broken.map(|it| (Some(&it.from), it.wanted.name.as_str())))
 }
 

@@ -86,7 +86,7 @@ impl<'a> Objects<'a> {
         let findings = || incidents.iter().flat_map(|incident| &incident.findings).copied();
         let roots = || incidents.iter().filter_map(|incident| incident.findings.first().copied());
         let is_cited = |span: Span| selection.outline.line_of(span).is_some_and(|line| selection.cited.contains(&line));
-        let called = cluster.graph.links().iter().filter(|link| is_cited(link.field.span)).flat_map(|link| link.targets.iter());
+        let called = cluster.graph.references().iter().filter(|link| is_cited(link.field.span)).flat_map(|link| link.targets.iter());
         let chosen = cluster.pods.keys().chain(cluster.others.keys()).filter(|id| namespace.is_some() && id.home() == namespace);
         let affected = incidents.iter().flat_map(|incident| incident.affected).chain(chosen);
         let named: BTreeSet<_> = findings().flat_map(Finding::objects).chain(affected).map(|id| group(cluster, id)).collect();
@@ -248,7 +248,7 @@ impl<'a> Objects<'a> {
     /// The first lines of the lists in which the incident misses an object.
     fn quoted_lists(&self, selection: &Selection<'_>) -> BTreeSet<usize> {
         let line_of = |span: Span| selection.outline.line_of(span);
-        let links = self.cluster.graph.links().iter().filter(|link| self.involved.contains(&group(self.cluster, &link.from)));
+        let links = self.cluster.graph.references().iter().filter(|link| self.involved.contains(&group(self.cluster, &link.from)));
         let of_links = links.filter_map(|link| if let State::Broken(Break::Missing(list)) = link.state { line_of(list) } else { None });
         let listings = self.cluster.scope.listings.iter().filter_map(|list| line_of(list.span));
         listings.filter(|line| self.evidence.contains(line)).chain(of_links).collect()
@@ -257,7 +257,7 @@ impl<'a> Objects<'a> {
     /// The groups of the incident, and those that call or route to one of them.
     fn callers(&self) -> BTreeSet<Group<'a>> {
         let is_involved = |id: &ObjectRef| self.involved.contains(&group(self.cluster, id));
-        let links = self.cluster.graph.links().iter().filter(|link| link.targets.iter().any(is_involved));
+        let links = self.cluster.graph.references().iter().filter(|link| link.targets.iter().any(is_involved));
         links.map(|link| group(self.cluster, &link.from)).chain(self.involved.iter().copied()).collect()
     }
 
@@ -265,9 +265,9 @@ impl<'a> Objects<'a> {
     fn needed_by(&self, groups: &BTreeSet<Group<'a>>) -> BTreeSet<&'a ObjectRef> {
         let graph = &self.cluster.graph;
         let needs =
-            graph.links().iter().filter(|link| link.relation == Relation::Needs && groups.contains(&group(self.cluster, &link.from)));
+            graph.references().iter().filter(|link| link.relation == Relation::Needs && groups.contains(&group(self.cluster, &link.from)));
         let direct: BTreeSet<&ObjectRef> = needs.flat_map(|link| link.targets.iter()).collect();
-        direct.iter().flat_map(|id| graph.links_from(id)).flat_map(|link| link.targets.iter()).chain(direct.iter().copied()).collect()
+        direct.iter().flat_map(|id| graph.references_from(id)).flat_map(|link| link.targets.iter()).chain(direct.iter().copied()).collect()
     }
 }
 

@@ -206,7 +206,7 @@ fn cited_lines(report: &Report, outline: &Outline<'_>) -> BTreeSet<usize> {
         spans.extend(diagnosis.unexplained.iter().map(|error| error.evidence.span));
         // The counts of an outage depend on each of its requests, so trying them one by one is futile.
         spans.extend(cluster.states().flat_map(counted_lines));
-        spans.extend(cluster.graph.links().iter().map(|link| link.field.span));
+        spans.extend(cluster.graph.references().iter().map(|link| link.field.span));
     }
     spans.into_iter().filter_map(|span| outline.line_of(span)).collect()
 }

@@ -15,7 +15,7 @@ pub(super) const FAULT: usize = 10_000;
 
 /// A pod, a container, an event or any other object with its short values and its places in the indexes.
 const OBJECT: usize = 1_100;
-/// A spec with a pod template, which also gets links and a card, and often a finding.
+/// A spec with a pod template, which also gets references and a card, and often a finding.
 const WORKLOAD: usize = 8_000;
 /// An entry of a map or a list, without the bytes of its key and value.
 const ENTRY: usize = 130;
@@ -48,7 +48,7 @@ fn of_node(node: &Node) -> usize {
     ENTRY + node.key.len() + node.text().map_or(0, str::len) + node.children().iter().map(of_node).sum::<usize>()
 }
 
-/// Indexes, links and cards copy the id.
+/// Indexes, references and cards copy the id.
 fn of_id(id: &ObjectRef) -> usize {
     4 * (id.name.len() + id.namespace.as_ref().map_or(0, String::len))
 }

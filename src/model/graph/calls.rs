@@ -13,7 +13,7 @@ use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::{Address, words};
-use crate::model::graph::link::{Link, Relation};
+use crate::model::graph::reference::{Reference, Relation};
 use crate::model::graph::{Break, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::records::record_named;
@@ -50,7 +50,7 @@ impl Graph {
 
     /// The names outside the cluster that environment variables and ConfigMaps hold, or that logs connect to.
     pub(crate) fn external_hosts(&self) -> Vec<&str> {
-        let called = self.links().iter().filter(|it| it.relation == Relation::CallsOutside);
+        let called = self.references().iter().filter(|it| it.relation == Relation::CallsOutside);
         let mut hosts: Vec<&str> = called.map(|it| it.wanted.name.as_str()).collect();
         for spec in self.specs() {
             let values = spec.containers().into_iter().flat_map(|it| variables(self, spec, it));
@@ -103,30 +103,30 @@ fn gather(graph: &Graph) -> Vec<(&Spec, Found<'_>)> {
 }
 
 /// The calls that workloads declare: those to Services, still unresolved, and those to other hosts.
-pub(super) fn declared(graph: &Graph) -> (Vec<Link>, Vec<Link>) {
-    let (mut links, mut to_hosts) = (Vec::new(), Vec::new());
+pub(super) fn declared(graph: &Graph) -> (Vec<Reference>, Vec<Reference>) {
+    let (mut references, mut to_hosts) = (Vec::new(), Vec::new());
     for (caller, found) in gather(graph) {
-        links.extend(link(graph, caller, found.field, &found.address));
-        to_hosts.extend(outside::link(graph, caller, &found));
+        references.extend(reference(graph, caller, found.field, &found.address));
+        to_hosts.extend(outside::reference(graph, caller, &found));
     }
     for caller in graph.workloads() {
         // No line has the whole address of such a call, so no fix could edit it. It needs a pasted Service, and its port is not checked.
         let variables: Vec<_> = caller.expanded.iter().map(|field| (field.key.as_str(), field)).collect();
         for found in of_variables(&variables) {
-            let call = link(graph, caller, found.field, &Address { port: None, ..found.address });
-            links.extend(call.filter(|call| is_pasted(graph, call)));
-            to_hosts.extend(outside::link(graph, caller, &found));
+            let call = reference(graph, caller, found.field, &Address { port: None, ..found.address });
+            references.extend(call.filter(|call| is_pasted(graph, call)));
+            to_hosts.extend(outside::reference(graph, caller, &found));
         }
     }
-    links.extend(masked(graph, &links));
-    let port = |it: &Link| it.port.as_ref().and_then(Node::int);
-    links.order_by(|a, b| (&a.from, &a.wanted, port(a)).cmp(&(&b.from, &b.wanted, port(b))));
-    links.dedup_by(|a, b| a.from == b.from && a.wanted == b.wanted && port(a) == port(b));
-    (links, to_hosts)
+    references.extend(masked(graph, &references));
+    let port = |it: &Reference| it.port.as_ref().and_then(Node::int);
+    references.order_by(|a, b| (&a.from, &a.wanted, port(a)).cmp(&(&b.from, &b.wanted, port(b))));
+    references.dedup_by(|a, b| a.from == b.from && a.wanted == b.wanted && port(a) == port(b));
+    (references, to_hosts)
 }
 
 /// The further calls in variables whose value is a pasted Service. Their ports are masked, and so are not checked.
-fn masked<'a>(graph: &'a Graph, known: &[Link]) -> Vec<Link> {
+fn masked<'a>(graph: &'a Graph, known: &[Reference]) -> Vec<Reference> {
     let hosts: BTreeMap<Span, Fingerprint> = graph.specs().iter().flat_map(|spec| &spec.hosts).copied().collect();
     let qualified = |service: &Spec| Some(format!("{}.{}", service.name(), service.namespace()?));
     let names = graph.of_kind("Service").iter().flat_map(|service| [Some(service.name().to_owned()), qualified(service)]).flatten();
@@ -145,8 +145,8 @@ fn masked<'a>(graph: &'a Graph, known: &[Link]) -> Vec<Link> {
         }
     }
     found.extend(configured::imported_from_secrets(graph, addresses));
-    let links = found.into_iter().filter_map(|(caller, found)| link(graph, caller, found.field, &found.address));
-    links.filter(|call| is_pasted(graph, call) && !known.contains(&(&call.from, &call.wanted))).collect()
+    let references = found.into_iter().filter_map(|(caller, found)| reference(graph, caller, found.field, &found.address));
+    references.filter(|call| is_pasted(graph, call) && !known.contains(&(&call.from, &call.wanted))).collect()
 }
 
 /// The variables that a container takes from a pasted Secret, each with its entry there.
@@ -159,7 +159,7 @@ fn secret_variables<'a>(graph: &'a Graph, workload: &Spec, container: &'a Node) 
     container.select("env.*").into_iter().filter_map(resolve).collect()
 }
 
-fn is_pasted(graph: &Graph, call: &Link) -> bool {
+fn is_pasted(graph: &Graph, call: &Reference) -> bool {
     graph.find("Service", call.wanted.namespace.as_deref(), &call.wanted.name).is_some()
 }
 
@@ -167,7 +167,7 @@ fn has_word(name: &str, wanted: &[&str]) -> bool {
     name.split(['_', '.', '-']).any(|word| wanted.iter().any(|it| word.eq_ignore_ascii_case(it)))
 }
 
-fn link(graph: &Graph, caller: &Spec, field: &Node, address: &Address<'_>) -> Option<Link> {
+fn reference(graph: &Graph, caller: &Spec, field: &Node, address: &Address<'_>) -> Option<Reference> {
     let aliases = caller.pod_spec()?.select("hostAliases.*.hostnames.*");
     if aliases.iter().any(|it| it.text() == Some(address.host)) {
         return None;
@@ -177,9 +177,9 @@ fn link(graph: &Graph, caller: &Spec, field: &Node, address: &Address<'_>) -> Op
     Some(call(caller, Relation::Calls, field, address, wanted))
 }
 
-fn call(caller: &Spec, relation: Relation, field: &Node, address: &Address<'_>, wanted: ObjectRef) -> Link {
+fn call(caller: &Spec, relation: Relation, field: &Node, address: &Address<'_>, wanted: ObjectRef) -> Reference {
     let port = address.port.map(|port| Node::new(field.key.clone(), field.span, Content::Plain(port.to_string())));
-    Link { port, ..Link::new(&caller.id, relation, field, wanted) }
+    Reference { port, ..Reference::new(&caller.id, relation, field, wanted) }
 }
 
 /// The variables that a container lists, each with the field that holds its value: its own, or one in a ConfigMap.
@@ -244,15 +244,17 @@ fn of_command(container: &Node) -> Vec<Found<'_>> {
 }
 
 /// Whether the only sign of a called Service is a bare word in a variable, which may as well be a setting: `STS_ENDPOINTS=regional`.
-pub(super) fn is_unconfirmed_word(cluster: &Cluster, link: &Link) -> bool {
-    let word = link.wanted.name.as_str();
-    let is_bare =
-        link.relation == Relation::Calls && link.port.is_none() && link.field.text() == Some(word) && word.chars().all(char::is_alphabetic);
-    if !is_bare || !matches!(link.state, State::NotPasted | State::Broken(Break::Missing(_))) {
+pub(super) fn is_unconfirmed_word(cluster: &Cluster, reference: &Reference) -> bool {
+    let word = reference.wanted.name.as_str();
+    let is_bare = reference.relation == Relation::Calls
+        && reference.port.is_none()
+        && reference.field.text() == Some(word)
+        && word.chars().all(char::is_alphabetic);
+    if !is_bare || !matches!(reference.state, State::NotPasted | State::Broken(Break::Missing(_))) {
         return false;
     }
-    let namespace = link.from.namespace.as_deref();
-    let mut logged = cluster.pods_starting(namespace, &link.from.name).flat_map(|pod| cluster.logs_named(&pod.id.name));
+    let namespace = reference.from.namespace.as_deref();
+    let mut logged = cluster.pods_starting(namespace, &reference.from.name).flat_map(|pod| cluster.logs_named(&pod.id.name));
     let is_known_program = record_named(None, word, &[]).is_some();
     !is_known_program && cluster.pods_starting(namespace, word).next().is_none() && !logged.any(|fact| fact.message.contains(word))
 }

@@ -5,13 +5,13 @@ use std::collections::{BTreeSet, VecDeque};
 use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
-use crate::model::graph::link::{Link, Relation};
+use crate::model::graph::reference::{Reference, Relation};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
 
 /// A call or a route that depends on a failed Service.
 pub(crate) struct Dependent<'a> {
-    pub link: &'a Link,
+    pub reference: &'a Reference,
     /// Number of calls between its Service and the failed one.
     pub distance: usize,
 }
@@ -23,13 +23,15 @@ impl Graph {
         let mut open: VecDeque<(&ObjectRef, usize)> = seen.iter().map(|id| (*id, 0)).collect();
         let mut found = Vec::new();
         while let Some((service, distance)) = open.pop_front() {
-            for link in self.links_to(service).filter(|it| matches!(it.relation, Relation::Calls | Relation::Connects | Relation::Routes)) {
+            for reference in
+                self.references_to(service).filter(|it| matches!(it.relation, Relation::Calls | Relation::Connects | Relation::Routes))
+            {
                 // The members of a cluster, such as a database, call their own Service.
-                if self.services_of(&link.from).any(|own| own == service) {
+                if self.services_of(&reference.from).any(|own| own == service) {
                     continue;
                 }
-                found.push(Dependent { link, distance });
-                open.extend(self.services_of(&link.from).filter(|id| seen.insert(id)).map(|id| (id, distance + 1)));
+                found.push(Dependent { reference, distance });
+                open.extend(self.services_of(&reference.from).filter(|id| seen.insert(id)).map(|id| (id, distance + 1)));
             }
         }
         found
@@ -37,7 +39,7 @@ impl Graph {
 
     /// The Services that select one of [`Self::workloads`].
     pub(crate) fn services_of(&self, workload: &ObjectRef) -> impl Iterator<Item = &ObjectRef> + use<'_> {
-        self.links_to(workload).filter(|it| it.relation == Relation::Selects && it.from.kind == Kind::Service).map(|it| &it.from)
+        self.references_to(workload).filter(|it| it.relation == Relation::Selects && it.from.kind == Kind::Service).map(|it| &it.from)
     }
 
     /// The Services that an object is, or that select its pods.
@@ -60,20 +62,20 @@ impl Graph {
         !cluster.scope.dumps.is_empty() && self.selection(service).is_some() && self.selected_pods(cluster, service).next().is_none()
     }
 
-    /// The hosts for which a route sends requests along this link.
-    pub(crate) fn hosts(&self, link: &Link) -> Vec<&str> {
-        let Some(route) = self.spec(&link.from).filter(|_| link.relation == Relation::Routes) else { return Vec::new() };
-        let rules = route.root.select("spec.rules.*").into_iter().filter(|rule| contains(rule, &link.field));
+    /// The hosts for which a route sends requests along this reference.
+    pub(crate) fn hosts(&self, reference: &Reference) -> Vec<&str> {
+        let Some(route) = self.spec(&reference.from).filter(|_| reference.relation == Relation::Routes) else { return Vec::new() };
+        let rules = route.root.select("spec.rules.*").into_iter().filter(|rule| contains(rule, &reference.field));
         let hosts =
             rules.filter_map(|rule| rule.get("host")).chain(route.root.select("spec.hostnames|hosts.*")).chain(route.root.at("spec.host"));
         hosts.filter_map(Node::literal).filter(|host| host.contains('.')).collect()
     }
 
-    /// The path and the share of the requests that a route sends along a link, as `/api 95%`. Empty if it sends all of them.
-    pub(crate) fn route_share(&self, link: &Link) -> String {
-        let Some(route) = self.spec(&link.from).filter(|_| link.relation == Relation::Routes) else { return String::new() };
+    /// The path and the share of the requests that a route sends along a reference, as `/api 95%`. Empty if it sends all of them.
+    pub(crate) fn route_share(&self, reference: &Reference) -> String {
+        let Some(route) = self.spec(&reference.from).filter(|_| reference.relation == Relation::Routes) else { return String::new() };
         let mut rules = route.root.select("spec.rules.*.http.paths.*").into_iter().chain(route.root.select("spec.rules|http.*"));
-        let Some(rule) = rules.find(|rule| contains(rule, &link.field)) else { return String::new() };
+        let Some(rule) = rules.find(|rule| contains(rule, &reference.field)) else { return String::new() };
         let paths = rule.get("path").into_iter().chain(rule.select("matches|match.*.path|uri.value|prefix|exact"));
         let path = paths.filter_map(Node::literal).find(|path| *path != "/").map(str::to_owned);
         // The default weight is 1 in the Gateway API, and 0 in Istio.
@@ -81,7 +83,7 @@ impl Graph {
         let weight = |backend: &Node| backend.get("weight").and_then(Node::int).unwrap_or(default).clamp(0, 1_000_000);
         let backends = rule.select("backendRefs|route.*");
         let total: i64 = backends.iter().map(|backend| weight(backend)).sum();
-        let own = backends.iter().find(|backend| contains(backend, &link.field)).filter(|_| backends.len() > 1 && total > 0);
+        let own = backends.iter().find(|backend| contains(backend, &reference.field)).filter(|_| backends.len() > 1 && total > 0);
         path.into_iter().chain(own.map(|backend| format!("{}%", 100 * weight(backend) / total))).collect::<Vec<_>>().join(" ")
     }
 }

@@ -8,7 +8,7 @@ use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;
-use crate::model::graph::link::{LOG, Link, Relation, State};
+use crate::model::graph::reference::{LOG, Reference, Relation, State};
 use crate::model::graph::{backend_named, upstream_pod};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Node};
@@ -62,18 +62,18 @@ pub(super) fn listeners(cluster: &Cluster, logged: &[&LoggedAddress]) -> BTreeMa
     all
 }
 
-/// One link for each workload and target that none of the `known` links joins.
-pub(super) fn links(cluster: &Cluster, graph: &Graph, logged: &[&LoggedAddress], known: &[Link]) -> Vec<Link> {
+/// One reference for each workload and target that none of the `known` references joins.
+pub(super) fn references(cluster: &Cluster, graph: &Graph, logged: &[&LoggedAddress], known: &[Reference]) -> Vec<Reference> {
     let declared = known.iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::CallsOutside));
     let mut seen: BTreeSet<(ObjectRef, ObjectRef)> = declared.map(|it| (it.from.clone(), it.wanted.clone())).collect();
     let calls = logged.iter().filter_map(|it| if let LoggedAddress::Call(call) = it { Some(call) } else { None });
-    let mut links: Vec<Link> = calls.filter_map(|call| link(cluster, graph, call)).collect();
-    links.extend(proxied(cluster, graph, known));
-    links.retain(|it| seen.insert((it.from.clone(), it.wanted.clone())));
-    links
+    let mut references: Vec<Reference> = calls.filter_map(|call| reference(cluster, graph, call)).collect();
+    references.extend(proxied(cluster, graph, known));
+    references.retain(|it| seen.insert((it.from.clone(), it.wanted.clone())));
+    references
 }
 
-fn link(cluster: &Cluster, graph: &Graph, call: &LoggedCall) -> Option<Link> {
+fn reference(cluster: &Cluster, graph: &Graph, call: &LoggedCall) -> Option<Reference> {
     let pod = &cluster.pod_named(call.pod.namespace.as_deref(), &call.pod.name)?.id;
     let from = graph.workload_of(cluster, pod).map_or(pod, |it| &it.id);
     let address = Address::host(&call.host)?;
@@ -95,18 +95,19 @@ fn link(cluster: &Cluster, graph: &Graph, call: &LoggedCall) -> Option<Link> {
         _ => graph.find(wanted.kind.name(), wanted.namespace.as_deref(), &wanted.name).map(|it| it.id.clone()),
     };
     let plain = |text: String| Node::new(LOG, call.span, Content::Plain(text));
-    Some(Link {
+    Some(Reference {
         port: call.port.map(|it| plain(it.to_string())),
         state: if target.is_some() { State::Resolved } else { State::NotPasted },
         targets: target.into_iter().collect(),
-        ..Link::new(from, relation, &plain(call.host.clone()), wanted)
+        ..Reference::new(from, relation, &plain(call.host.clone()), wanted)
     })
 }
 
-/// The links from proxies to the backends in their access logs, unless a route already leads there.
-fn proxied(cluster: &Cluster, graph: &Graph, known: &[Link]) -> Vec<Link> {
-    let routed: BTreeSet<&ObjectRef> = known.iter().filter(|link| link.relation == Relation::Routes).map(|link| &link.wanted).collect();
-    let mut links = Vec::new();
+/// The references from proxies to the backends in their access logs, unless a route already leads there.
+fn proxied(cluster: &Cluster, graph: &Graph, known: &[Reference]) -> Vec<Reference> {
+    let routed: BTreeSet<&ObjectRef> =
+        known.iter().filter(|reference| reference.relation == Relation::Routes).map(|reference| &reference.wanted).collect();
+    let mut references = Vec::new();
     for log in &cluster.provenance.traffic {
         let Some(proxy) = cluster.pod_named(log.pod.namespace.as_deref(), &log.pod.name).map(|pod| &pod.id) else { continue };
         let from = graph.workload_of(cluster, proxy).map_or(proxy, |workload| &workload.id);
@@ -116,9 +117,9 @@ fn proxied(cluster: &Cluster, graph: &Graph, known: &[Link]) -> Vec<Link> {
                 .filter(|target| *target != proxy && !routed.contains(target));
             let Some((target, request)) = target.zip(flow.requests.back()) else { continue };
             let field = Node::new(LOG, request.line, Content::Plain(target.name.clone()));
-            let link = Link::new(from, Relation::Connects, &field, target.clone());
-            links.push(Link { state: State::Resolved, targets: [target.clone()].into(), ..link });
+            let reference = Reference::new(from, Relation::Connects, &field, target.clone());
+            references.push(Reference { state: State::Resolved, targets: [target.clone()].into(), ..reference });
         }
     }
-    links
+    references
 }

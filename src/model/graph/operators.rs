@@ -10,7 +10,7 @@ use self::rows::{ANY_KIND, MARKS, NEEDS, PRODUCTS, Product, SHARED, STEPS, TARGE
 use crate::base::kind::{Kind, stem_of};
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
-use crate::model::graph::link::{Link, Relation, State};
+use crate::model::graph::reference::{Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Node, Spec};
 
@@ -45,10 +45,10 @@ pub(crate) struct Operators {
 }
 
 impl Operators {
-    /// Also returns the links to what the resources need, and those from their products.
-    pub(super) fn new(cluster: &Cluster) -> (Self, Vec<Link>) {
+    /// Also returns the references to what the resources need, and those from their products.
+    pub(super) fn new(cluster: &Cluster) -> (Self, Vec<Reference>) {
         let custom: Vec<&Other> = cluster.others.values().filter(|object| object.id.kind.is_custom()).collect();
-        let (mut all, mut links) = (Self::default(), Vec::new());
+        let (mut all, mut references) = (Self::default(), Vec::new());
         for object in &custom {
             all.resources.insert(&object.id, &object.id);
             if object.id.kind.name() == "Application" {
@@ -58,17 +58,18 @@ impl Operators {
         for same_kind in custom.chunk_by(|one, next| one.id.kind == next.id.kind) {
             let applies = |from: &str| same_kind.first().is_some_and(|object| from == ANY_KIND || is_among(from, &object.id.kind));
             for row in PRODUCTS.iter().filter(|row| applies(row.from)) {
-                links.extend(same_kind.iter().flat_map(|object| all.add_products(object, row)));
+                references.extend(same_kind.iter().flat_map(|object| all.add_products(object, row)));
             }
             let needs: Vec<_> = NEEDS.iter().filter(|row| applies(row.from)).collect();
             for object in same_kind {
                 for (path, name) in object.fields.iter() {
                     let kinds = needs.iter().find(|row| is_field(row.fields, path)).map(|row| row.kinds);
-                    links.extend(kinds.or(is_typed_reference(path).then_some("")).and_then(|kinds| all.need(object, path, name, kinds)));
+                    references
+                        .extend(kinds.or(is_typed_reference(path).then_some("")).and_then(|kinds| all.need(object, path, name, kinds)));
                 }
             }
         }
-        (all, links)
+        (all, references)
     }
 
     /// The pasted custom resource that a reference means, however its kind is spelled.
@@ -96,14 +97,14 @@ impl Operators {
         }
     }
 
-    fn add_products(&mut self, object: &Other, row: &Product) -> Vec<Link> {
+    fn add_products(&mut self, object: &Other, row: &Product) -> Vec<Reference> {
         let values: Vec<&Seen<String>> =
             object.fields.iter().filter(|(path, _)| is_field(row.fields, path)).map(|(_, seen)| seen).collect();
         if !row.switch.is_empty() && object.text_at(row.switch) != "true" {
             return Vec::new();
         }
         let own = Seen::new(String::new(), object.sightings.first().copied().unwrap_or_default());
-        let mut links = Vec::new();
+        let mut references = Vec::new();
         for pattern in row.names.split(' ').filter(|pattern| pattern.contains('*') != values.is_empty()) {
             for value in values.iter().copied().chain(values.is_empty().then_some(&own)) {
                 let name = pattern.replace('*', &value.value).replace("{}", &object.id.name);
@@ -112,14 +113,14 @@ impl Operators {
                 if matches!(product.kind, Kind::Deployment | Kind::StatefulSet) {
                     self.servers.insert(object.id.clone());
                 } else if product.kind != Kind::Service {
-                    links.push(resolved(self.resource(&product).unwrap_or(&product), Relation::CreatedBy, value.span, &object.id));
+                    references.push(resolved(self.resource(&product).unwrap_or(&product), Relation::CreatedBy, value.span, &object.id));
                 }
             }
         }
-        links
+        references
     }
 
-    fn need(&self, object: &Other, path: &str, field: &Seen<String>, kinds: &str) -> Option<Link> {
+    fn need(&self, object: &Other, path: &str, field: &Seen<String>, kinds: &str) -> Option<Reference> {
         let beside = |key: &str| Some(object.fields.get(&[path.strip_suffix("name")?, key].concat())?.value.as_str());
         let (namespace, name) =
             field.value.split_once('/').map_or((beside("namespace"), field.value.as_str()), |(namespace, name)| (Some(namespace), name));
@@ -136,7 +137,7 @@ impl Operators {
             return Some(resolved(&object.id, Relation::DependsOn, field.span, target));
         }
         let [only] = possible.as_slice() else { return None };
-        Some(Link { targets: [].into(), state: State::NotPasted, ..resolved(&object.id, Relation::DependsOn, field.span, only) })
+        Some(Reference { targets: [].into(), state: State::NotPasted, ..resolved(&object.id, Relation::DependsOn, field.span, only) })
     }
 }
 
@@ -145,9 +146,9 @@ pub(super) fn is_operated(kind: &Kind) -> bool {
     kind.is_custom() || *kind == Kind::Cluster
 }
 
-pub(super) fn resolved(from: &ObjectRef, relation: Relation, line: Span, to: &ObjectRef) -> Link {
+pub(super) fn resolved(from: &ObjectRef, relation: Relation, line: Span, to: &ObjectRef) -> Reference {
     let field = Node::new("name", line, Content::Text(to.name.clone()));
-    Link { targets: [to.clone()].into(), state: State::Resolved, ..Link::new(from, relation, &field, to.clone()) }
+    Reference { targets: [to.clone()].into(), state: State::Resolved, ..Reference::new(from, relation, &field, to.clone()) }
 }
 
 /// The API groups must be equal if both are known.

@@ -5,7 +5,7 @@ use crate::base::span::Seen;
 use crate::base::strings::without_ordinal;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::graph::operators::{PARTS, is_operated, resolved};
-use crate::model::graph::{Graph, Link, Relation};
+use crate::model::graph::{Graph, Reference, Relation};
 use crate::model::identity::{runs_pods, whole_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Spec;
@@ -32,9 +32,9 @@ impl Other {
     }
 }
 
-/// The links from pasted custom resources to the workloads and resources that they control.
-pub(super) fn links(cluster: &Cluster, graph: &Graph) -> Vec<Link> {
-    let mut links = Vec::new();
+/// The references from pasted custom resources to the workloads and resources that they control.
+pub(super) fn references(cluster: &Cluster, graph: &Graph) -> Vec<Reference> {
+    let mut references = Vec::new();
     for object in cluster.others.values().filter(|object| object.id.kind.is_custom() || runs_pods(&object.id.kind)) {
         let named = match object.owner() {
             Some((kind, name)) => {
@@ -46,10 +46,10 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph) -> Vec<Link> {
         if let Some(named) = named
             && let Some(owner) = graph.operators.resource(&named.value).filter(|owner| **owner != object.id)
         {
-            links.push(resolved(owner, Relation::Controls, named.span, &object.id));
+            references.push(resolved(owner, Relation::Controls, named.span, &object.id));
         }
     }
-    links
+    references
 }
 
 impl Graph {
@@ -97,7 +97,11 @@ impl Cluster {
 
     /// Whether a controller that works keeps a workload, or the pods of a Service, at zero replicas.
     pub(crate) fn is_kept_idle(&self, workload: &ObjectRef) -> bool {
-        let scalers = self.graph.links_to(workload).filter(|link| link.relation == Relation::Scales).map(|link| link.from.clone());
+        let scalers = self
+            .graph
+            .references_to(workload)
+            .filter(|reference| reference.relation == Relation::Scales)
+            .map(|reference| reference.from.clone());
         let owner = self.others.get(workload).and_then(Other::owner).and_then(|_| self.owner(workload));
         let mut controllers = scalers.chain(owner).filter(|id| id.kind.is_custom()).filter_map(|id| self.others.get(&id));
         controllers.any(|controller| match controller.status().state {

@@ -6,7 +6,7 @@ use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;
-use crate::model::graph::link::{Break, Link, Relation, State};
+use crate::model::graph::reference::{Break, Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Node};
 
@@ -21,12 +21,12 @@ const NAMED: [(&str, &str, &str); 5] = [
     ("storageclass.storage.k8s.io \"", "\" not found", "StorageClass"),
 ];
 
-pub(super) fn links(cluster: &Cluster, graph: &Graph) -> Vec<Link> {
+pub(super) fn references(cluster: &Cluster, graph: &Graph) -> Vec<Reference> {
     cluster.events.iter().filter(|it| it.kind != "Normal").filter_map(|event| of_event(graph, event)).flatten().collect()
 }
 
-/// The link to the blocking object, and for a webhook also the link to its Service.
-fn of_event(graph: &Graph, event: &Event) -> Option<Vec<Link>> {
+/// The reference to the blocking object, and for a webhook also the reference to its Service.
+fn of_event(graph: &Graph, event: &Event) -> Option<Vec<Reference>> {
     let blocked = event.object.as_ref()?;
     let named =
         |(before, after, kind): &(&str, &str, &'static str)| Some((event.message.split_once(*before)?.1.split_once(*after)?.0, *kind));
@@ -35,12 +35,12 @@ fn of_event(graph: &Graph, event: &Event) -> Option<Vec<Link>> {
     let namespace = blocked.namespace.clone().filter(|_| kind.namespaced() == Some(true));
     let blocker = ObjectRef { kind, namespace, name: name.to_owned() };
     let field = Node::new("event", event.span, Content::Plain(name.to_owned()));
-    let link = |from: &ObjectRef, wanted: ObjectRef| {
+    let reference = |from: &ObjectRef, wanted: ObjectRef| {
         let state = if wanted.kind == Kind::StorageClass { State::Broken(Break::Missing(event.span)) } else { State::Resolved };
-        Link { state, ..Link::new(from, Relation::BlockedBy, &field, wanted) }
+        Reference { state, ..Reference::new(from, Relation::BlockedBy, &field, wanted) }
     };
     let urls = Address::all_in(&event.message).filter(|it| it.scheme == "https" && blocker.kind.name() == WEBHOOK);
     let service = urls.filter_map(|it| graph.service_name(None, it.host)).find(|it| it.namespace.is_some());
-    let backend = service.map(|it| link(&blocker, it));
-    Some(std::iter::once(link(blocked, blocker)).chain(backend).collect())
+    let backend = service.map(|it| reference(&blocker, it));
+    Some(std::iter::once(reference(blocked, blocker)).chain(backend).collect())
 }

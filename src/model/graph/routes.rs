@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
-use crate::model::graph::{Graph, Link, Relation};
+use crate::model::graph::{Graph, Reference, Relation};
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::traffic::Flow;
@@ -14,31 +14,31 @@ use crate::model::traffic::Flow;
 const MAX_NAME_LEN: usize = 400;
 
 impl Graph {
-    /// The links from Ingresses and other routes to their Services.
-    pub(crate) fn routes(&self) -> impl Iterator<Item = &Link> {
-        self.links().iter().filter(|link| link.relation == Relation::Routes && link.from.namespace.is_some())
+    /// The references from Ingresses and other routes to their Services.
+    pub(crate) fn routes(&self) -> impl Iterator<Item = &Reference> {
+        self.references().iter().filter(|reference| reference.relation == Relation::Routes && reference.from.namespace.is_some())
     }
 }
 
-/// The links from routes to Services, by the names that controllers give to either end: `shop-cart`, `shop/cart` and `cart.shop`.
-pub(crate) struct RouteNames<'a>(BTreeMap<String, Vec<&'a Link>>);
+/// The references from routes to Services, by the names that controllers give to either end: `shop-cart`, `shop/cart` and `cart.shop`.
+pub(crate) struct RouteNames<'a>(BTreeMap<String, Vec<&'a Reference>>);
 
 impl<'a> RouteNames<'a> {
     pub(crate) fn new(graph: &'a Graph) -> Self {
-        let mut names: BTreeMap<String, Vec<&Link>> = BTreeMap::new();
-        for link in graph.routes() {
-            for id in [&link.from, &link.wanted] {
+        let mut names: BTreeMap<String, Vec<&Reference>> = BTreeMap::new();
+        for reference in graph.routes() {
+            for id in [&reference.from, &reference.wanted] {
                 let (Some(namespace), name) = (&id.namespace, &id.name) else { continue };
                 for spelling in [format!("{namespace}-{name}"), format!("{namespace}/{name}"), format!("{name}.{namespace}")] {
-                    names.entry(spelling).or_default().push(link);
+                    names.entry(spelling).or_default().push(reference);
                 }
             }
         }
         Self(names)
     }
 
-    /// The links of the first name in a text. A port, a host or a domain may follow the name.
-    pub(crate) fn find(&self, text: &str) -> &[&'a Link] {
+    /// The references of the first name in a text. A port, a host or a domain may follow the name.
+    pub(crate) fn find(&self, text: &str) -> &[&'a Reference] {
         let text = plain_name(text);
         let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '/' | '.'));
         let beginnings = |word| std::iter::successors(Some(word), |word: &&str| Some(word.rsplit_once(['-', '.', '/'])?.0));

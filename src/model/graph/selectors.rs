@@ -7,9 +7,9 @@ use crate::base::kind::Kind;
 use crate::base::strings::MASK;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
-use crate::model::graph::link::{Break, Link, Relation, State};
-use crate::model::graph::references::BY_SELECTOR;
+use crate::model::graph::reference::{Break, Reference, Relation, State};
 use crate::model::graph::similar::is_similar;
+use crate::model::graph::table::BY_SELECTOR;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::{Form, Node, Selector, Spec, may_be_same_namespace};
@@ -99,10 +99,10 @@ impl Query<'_> {
     }
 }
 
-/// The link of every selector.
-pub(super) fn links(cluster: &Cluster, graph: &Graph, calls: &[Link]) -> Vec<Link> {
+/// The reference of every selector.
+pub(super) fn references(cluster: &Cluster, graph: &Graph, calls: &[Reference]) -> Vec<Reference> {
     let calls: BTreeSet<(&ObjectRef, &str)> = calls.iter().map(|it| (&it.from, it.wanted.name.as_str())).collect();
-    let mut links = Vec::new();
+    let mut references = Vec::new();
     for kind in [Kind::Pod, Kind::Service] {
         let queries = queries(graph, &kind);
         if queries.is_empty() {
@@ -122,15 +122,15 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph, calls: &[Link]) -> Vec<Lin
                     _ if query.selector.pairs.iter().any(|it| it.text() == Some(MASK)) => State::Undecided,
                     _ => State::Resolved,
                 };
-                links.push(Link {
+                references.push(Reference {
                     targets: Arc::clone(&targets),
                     state,
-                    ..Link::new(&query.holder.id, Relation::Selects, query.field, wanted)
+                    ..Reference::new(&query.holder.id, Relation::Selects, query.field, wanted)
                 });
             }
         }
     }
-    links
+    references
 }
 
 fn queries<'a>(graph: &'a Graph, kind: &Kind) -> Vec<Query<'a>> {

@@ -39,7 +39,7 @@ pub(crate) enum DriverPart {
     NodePlugin,
 }
 
-/// Which part of a storage driver a pod or workload is. This is always a guess, because no object links a driver to its pods.
+/// Which part of a storage driver a pod or workload is. This is always a guess, because no object references a driver to its pods.
 pub(crate) fn driver_part(id: &ObjectRef, driver: &str) -> Option<DriverPart> {
     let is_in = |name: &str| driver_name_parts(driver).iter().any(|word| name.contains(word));
     if id.name.contains("provisioner") || id.name.contains("controller") {

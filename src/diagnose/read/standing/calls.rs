@@ -7,7 +7,7 @@ use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Site, Speaker};
 use crate::diagnose::read::Message;
 use crate::model::cluster::Cluster;
-use crate::model::graph::{Address, Link, Relation};
+use crate::model::graph::{Address, Reference, Relation};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
@@ -17,8 +17,8 @@ use crate::model::spec::{Form, Node, Spec};
 const MIN_PRODUCT_LEN: usize = 5;
 
 /// The calls that a workload is configured to make or has logged.
-pub(crate) fn calls_of<'a>(cluster: &'a Cluster, workload: &ObjectRef) -> impl Iterator<Item = &'a Link> + use<'a> {
-    cluster.graph.links_from(workload).iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::Connects))
+pub(crate) fn calls_of<'a>(cluster: &'a Cluster, workload: &ObjectRef) -> impl Iterator<Item = &'a Reference> + use<'a> {
+    cluster.graph.references_from(workload).iter().filter(|it| matches!(it.relation, Relation::Calls | Relation::Connects))
 }
 
 /// An unknown error counts as a failed call if it has the address of something in the cluster.
@@ -42,15 +42,15 @@ pub(crate) fn targets<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Vec<&'
     if let Some(named) = graph.named_in(cluster, caller.namespace.as_deref(), statement.text) {
         return vec![named];
     }
-    let links = graph.workload_of(cluster, caller).into_iter().flat_map(|it| calls_of(cluster, &it.id));
+    let references = graph.workload_of(cluster, caller).into_iter().flat_map(|it| calls_of(cluster, &it.id));
     let host = message.chain.as_ref().and_then(|it| it.cause().slot("host"));
     match host.and_then(|it| graph.service_name(caller.namespace.as_deref(), &it)) {
-        Some(wanted) => links.filter(|it| it.wanted == wanted).map(|it| &it.wanted).collect(),
+        Some(wanted) => references.filter(|it| it.wanted == wanted).map(|it| &it.wanted).collect(),
         // An address that is not in the cluster.
         None if Address::all_in(statement.text).next().is_some() || calls(message, Site::Dns) => Vec::new(),
         None => {
             let by_product = services_of_product(cluster, caller, statement.text);
-            if by_product.is_empty() { links.flat_map(|it| it.targets.iter()).collect() } else { by_product }
+            if by_product.is_empty() { references.flat_map(|it| it.targets.iter()).collect() } else { by_product }
         }
     }
 }
@@ -102,7 +102,8 @@ pub(crate) fn unresolved_service<'a>(cluster: &'a Cluster, message: &Message<'_>
 pub(crate) fn add_callees<'a>(cluster: &'a Cluster, services: &mut BTreeSet<&'a ObjectRef>) {
     let mut open: Vec<&ObjectRef> = services.iter().copied().collect();
     while let Some(service) = open.pop() {
-        let links = cluster.graph.selected_workloads(cluster, service).into_iter().flat_map(|workload| calls_of(cluster, &workload.id));
-        open.extend(links.flat_map(|link| link.targets.iter()).filter(|target| services.insert(target)));
+        let references =
+            cluster.graph.selected_workloads(cluster, service).into_iter().flat_map(|workload| calls_of(cluster, &workload.id));
+        open.extend(references.flat_map(|reference| reference.targets.iter()).filter(|target| services.insert(target)));
     }
 }

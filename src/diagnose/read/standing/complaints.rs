@@ -28,14 +28,16 @@ pub(in crate::diagnose::read) fn reopen(cluster: &Cluster, messages: &mut [Messa
         if !matches!(role_of(cluster, &pod), Some((Role::Ingress, _))) || was_starting(cluster, &pod, fact) == Some(true) {
             continue;
         }
-        let Some(link) = routes.find(&fact.message).iter().find(|link| has_quoted_value(cluster, &link.from, &fact.message)) else {
+        let Some(reference) = routes.find(&fact.message).iter().find(|reference| has_quoted_value(cluster, &reference.from, &fact.message))
+        else {
             continue;
         };
-        let backends = flows_of(cluster, &pod).filter(|backend| routes.find(&backend.backend).iter().any(|named| named.from == link.from));
+        let backends =
+            flows_of(cluster, &pod).filter(|backend| routes.find(&backend.backend).iter().any(|named| named.from == reference.from));
         let works_again = backends.flat_map(|backend| backend.last(1)).any(|last| !last.has_failed() && last.line > fact.last_span);
         if !works_again {
             (message.standing, message.harm) = (Standing::Recurring, Some(Sign::RejectedValue));
-            message.statement.object = Some(link.from.clone());
+            message.statement.object = Some(reference.from.clone());
         }
     }
 }

@@ -103,8 +103,8 @@ impl<'a> Noise<'a> {
 /// Whether an Ingress or another route names the path, which shows that it is meant to work.
 fn is_declared(cluster: &Cluster, backend: &ObjectRef, route: &Flow) -> bool {
     let graph = &cluster.graph;
-    let links = graph.services_behind(cluster, backend).into_iter().flat_map(|service| graph.links_to(service));
-    for spec in links.filter(|link| link.relation == Relation::Routes).filter_map(|link| graph.spec(&link.from)) {
+    let references = graph.services_behind(cluster, backend).into_iter().flat_map(|service| graph.references_to(service));
+    for spec in references.filter(|reference| reference.relation == Relation::Routes).filter_map(|reference| graph.spec(&reference.from)) {
         let paths = [spec.root.select("spec.rules.*.http.paths.*.path"), spec.root.select("spec.rules.*.matches.*.path.value")].concat();
         if paths
             .iter()

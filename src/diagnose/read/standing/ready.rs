@@ -231,8 +231,8 @@ fn recovered_services<'a>(cluster: &'a Cluster, outages: &[Outage<'_>]) -> BTree
         for backend in traffic.backends() {
             let Some(number) = recovered_at(traffic, backend) else { continue };
             let time = backend.requests.iter().find(|request| request.number >= number).and_then(|request| request.time);
-            let links = cluster.graph.workload_of(cluster, pod).into_iter().flat_map(|workload| calls_of(cluster, &workload.id));
-            let mut services = links.flat_map(|link| link.targets.iter()).collect();
+            let references = cluster.graph.workload_of(cluster, pod).into_iter().flat_map(|workload| calls_of(cluster, &workload.id));
+            let mut services = references.flat_map(|reference| reference.targets.iter()).collect();
             add_callees(cluster, &mut services);
             recovered.extend(services.into_iter().map(|service| (service, time)));
         }

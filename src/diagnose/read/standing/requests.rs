@@ -13,7 +13,7 @@ use crate::diagnose::read::standing::course::{Course, Sequel, Silence, age, cour
 use crate::diagnose::read::standing::noise::Noise;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
-use crate::model::graph::{Link, RouteNames, backend_named, upstream_pod};
+use crate::model::graph::{Reference, RouteNames, backend_named, upstream_pod};
 use crate::model::health::Health;
 use crate::model::identity::{backends, role_of, whole_of};
 use crate::model::object_ref::ObjectRef;
@@ -140,7 +140,7 @@ pub(crate) fn outages_without<'a>(cluster: &'a Cluster, noise: &Noise<'_>) -> Ve
 /// An expired session is no outage. A declared route matters with any client, and so does a client that is a pod.
 fn is_one_refused_client(cluster: &Cluster, outage: &Outage<'_>) -> bool {
     let last = outage.last_failure;
-    let is_declared = || outage.needs.iter().any(|id| cluster.graph.routes().any(|link| link.from == **id));
+    let is_declared = || outage.needs.iter().any(|id| cluster.graph.routes().any(|reference| reference.from == **id));
     let is_pod = || cluster.pods.values().flat_map(|pod| &pod.ip).any(|ip| hash_of([ip.value.as_str()].into_iter()) == last.client);
     outage.by_pod.values().flatten().all(|request| request.is_client_error() && request.client == last.client)
         && !is_declared()
@@ -253,11 +253,11 @@ pub(crate) fn destination<'a>(
     routes: &RouteNames<'a>,
 ) -> (&'a ObjectRef, Vec<&'a ObjectRef>) {
     let (graph, backend) = (&cluster.graph, flow.backend.as_str());
-    let mut named: Vec<&Link> = routes.find(backend).to_vec();
+    let mut named: Vec<&Reference> = routes.find(backend).to_vec();
     if let Some(upstream) = upstream_pod(cluster, flow).filter(|id| *id != pod) {
         let services = graph.services_behind(cluster, upstream);
         let leads_there = |service: &ObjectRef| services.contains(&service) || pods_behind(cluster, service).contains(&upstream);
-        named.retain(|link| leads_there(&link.wanted));
+        named.retain(|reference| leads_there(&reference.wanted));
         if named.is_empty() {
             let by_name = backend_named(cluster, backend).filter(|id| id.kind == Kind::Service && leads_there(id));
             let target = by_name.or(services.first().copied()).unwrap_or(upstream);
@@ -265,21 +265,21 @@ pub(crate) fn destination<'a>(
         }
     }
     if let Some(first) = named.first() {
-        let subject = if named.iter().all(|link| link.wanted == first.wanted) { &first.wanted } else { &first.from };
-        return (subject, named.iter().flat_map(|link| [&link.from, &link.wanted]).collect());
+        let subject = if named.iter().all(|reference| reference.wanted == first.wanted) { &first.wanted } else { &first.from };
+        return (subject, named.iter().flat_map(|reference| [&reference.from, &reference.wanted]).collect());
     }
     if let Some(upstream) =
         graph.named_in(cluster, pod.namespace.as_deref(), backend).or_else(|| backend_named(cluster, backend)).filter(|id| *id != pod)
     {
         return (upstream, vec![upstream]);
     }
-    let mut links: Vec<_> = graph.workload_of(cluster, pod).into_iter().flat_map(|workload| calls_of(cluster, &workload.id)).collect();
+    let mut references: Vec<_> = graph.workload_of(cluster, pod).into_iter().flat_map(|workload| calls_of(cluster, &workload.id)).collect();
     if matches!(role_of(cluster, pod), Some((Role::Ingress, _))) {
         // Its other backends have nothing to do with one that the text does not show.
-        links.retain(|_| backend.is_empty());
-        links.extend(graph.routes());
+        references.retain(|_| backend.is_empty());
+        references.extend(graph.routes());
     }
-    (pod, links.into_iter().flat_map(|link| link.targets.iter()).collect())
+    (pod, references.into_iter().flat_map(|reference| reference.targets.iter()).collect())
 }
 
 /// The routes and backends in the logs of a pod.

@@ -72,7 +72,7 @@ fn finding(cluster: &Cluster, pasted: &Pasted<'_>, gateway: &Spec, field: &Node)
         let secret = *secrets.first()?;
         (misplaced(gateway, name, secret.namespace()?, home, is_default), secret, None)
     } else {
-        let is_unused = |own: &str, secret: &Spec| !pasted.used.contains(own) && cluster.graph.links_to(&secret.id).next().is_none();
+        let is_unused = |own: &str, secret: &Spec| !pasted.used.contains(own) && cluster.graph.references_to(&secret.id).next().is_none();
         let is_alike = |own: &str| is_similar(name, own) || own.contains('-') && name.rsplit_once('-').is_some_and(|it| it.0 == own);
         let all = Some(&pasted.secrets).filter(|it| it.len() <= MAX_CANDIDATES)?;
         let mut candidates = all.iter().filter_map(|(own, secrets)| Some((*own, *secrets.first()?)));

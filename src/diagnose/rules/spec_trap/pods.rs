@@ -91,7 +91,7 @@ const WHOLE_MOUNT: Trap =
 
 /// The line at which a workload calls a Service by its name.
 fn cluster_name(site: &Site<'_>) -> Option<Span> {
-    let mut calls = site.context.cluster.graph.links_from(&site.spec.id).iter().filter(|it| it.relation == Relation::Calls);
+    let mut calls = site.context.cluster.graph.references_from(&site.spec.id).iter().filter(|it| it.relation == Relation::Calls);
     let call = calls.find(|it| {
         let text = it.field.text().unwrap_or_default();
         text.contains(it.wanted.name.as_str()) && (text.contains(".svc") || !it.targets.is_empty())

@@ -26,7 +26,7 @@ pub(super) const TRAPS: &[Trap] = &[
         field: "spec.externalName",
         when: |it| it.spec.is_external_name() && it.value.parse::<core::net::Ipv4Addr>().is_ok(),
         // Ingress controllers read the field themselves, and accept an address.
-        unless: |it| it.context.cluster.graph.links_to(&it.spec.id).any(|link| link.relation == Relation::Routes),
+        unless: |it| it.context.cluster.graph.references_to(&it.spec.id).any(|reference| reference.relation == Relation::Routes),
         title: |object, value| say!(title_externalname_ip, object, value),
         why: texts::why_externalname_service(),
         fix: texts::fix_use_service(),

@@ -9,7 +9,7 @@ use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
 use crate::explain::panel::sentences;
 use crate::model::cluster::Cluster;
-use crate::model::graph::{Break, Link, Relation, State};
+use crate::model::graph::{Break, Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::{phrase, text};
 
@@ -20,31 +20,32 @@ const MAX_TARGETS: usize = 200;
 pub fn add(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     let mut needs: Vec<Value> = Vec::new();
-    for value in cluster.graph.links_from(id).iter().flat_map(|it| targets(cluster, it)) {
+    for value in cluster.graph.references_from(id).iter().flat_map(|it| targets(cluster, it)) {
         if !needs.contains(&value) {
             needs.push(value);
         }
     }
     draft.add_section(list(text!("Depends on", "依赖"), needs));
-    let selects = |it: &Link| it.targets.iter().any(|pod| cluster.graph.workload_of(cluster, pod).is_some_and(|spec| spec.id == *id));
-    let is_beside = |it: &Link| it.relation == Relation::Selects && it.from.namespace == id.namespace;
-    let links = cluster.graph.links().iter().filter(|it| it.wanted == *id || it.targets.contains(id) || is_beside(it) && selects(it));
-    let users: BTreeSet<&ObjectRef> = links.map(|it| &it.from).filter(|it| *it != id).collect();
+    let selects = |it: &Reference| it.targets.iter().any(|pod| cluster.graph.workload_of(cluster, pod).is_some_and(|spec| spec.id == *id));
+    let is_beside = |it: &Reference| it.relation == Relation::Selects && it.from.namespace == id.namespace;
+    let references =
+        cluster.graph.references().iter().filter(|it| it.wanted == *id || it.targets.contains(id) || is_beside(it) && selects(it));
+    let users: BTreeSet<&ObjectRef> = references.map(|it| &it.from).filter(|it| *it != id).collect();
     draft.add_section(list(text!("Used by", "被谁使用"), users.iter().copied().map(link_with_kind)));
 }
 
-fn targets(cluster: &Cluster, link: &Link) -> Vec<Value> {
-    if link.relation == Relation::Selects {
+fn targets(cluster: &Cluster, reference: &Reference) -> Vec<Value> {
+    if reference.relation == Relation::Selects {
         // Pods have a list of their own.
-        let workloads = cluster.graph.selected_workloads(cluster, &link.from).into_iter().map(|it| &it.id);
-        return workloads.filter(|it| it.kind != Kind::Pod && **it != link.from).map(link_with_kind).collect();
+        let workloads = cluster.graph.selected_workloads(cluster, &reference.from).into_iter().map(|it| &it.id);
+        return workloads.filter(|it| it.kind != Kind::Pod && **it != reference.from).map(link_with_kind).collect();
     }
-    let (remark, tone) = match &link.state {
+    let (remark, tone) = match &reference.state {
         State::Resolved | State::Undecided => (Phrase::default(), Tone::Plain),
         State::NotPasted => (phrase!("not pasted", "未粘贴"), Tone::Plain),
-        State::Broken(why) => (broken(why), if link.is_optional { Tone::Warning } else { Tone::Bad }),
+        State::Broken(why) => (broken(why), if reference.is_optional { Tone::Warning } else { Tone::Bad }),
     };
-    let target = link.targets.first().unwrap_or(&link.wanted);
+    let target = reference.targets.first().unwrap_or(&reference.wanted);
     let note = sentences::join_with_dots([Phrase::untranslated(target.kind.name()), remark]);
     if target.name.is_empty() { Vec::new() } else { vec![link_with_kind(target).with_note(note).with_tone(tone)] }
 }

@@ -225,9 +225,9 @@ fn near_match(subject: &Subject<'_>, missing: &ObjectRef) -> Option<Panel> {
 
 /// The keys that the pod reads from a ConfigMap or a Secret.
 fn keys(subject: &Subject<'_>, target: &Item) -> Option<Setting> {
-    let links = subject.report.cluster.graph.links_from(subject.item.holder.as_ref()?).iter();
-    let to_target = links.filter(|link| link.relation == Relation::Needs && target.card.objects.contains(&link.wanted));
-    let keys: Vec<&str> = to_target.flat_map(|link| &link.keys).filter_map(Node::text).collect();
+    let references = subject.report.cluster.graph.references_from(subject.item.holder.as_ref()?).iter();
+    let to_target = references.filter(|reference| reference.relation == Relation::Needs && target.card.objects.contains(&reference.wanted));
+    let keys: Vec<&str> = to_target.flat_map(|reference| &reference.keys).filter_map(Node::text).collect();
     (!keys.is_empty()).then(|| Setting::new(phrase!("Keys", "键"), keys.join(", ")))
 }
 

@@ -5,27 +5,27 @@ use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::scene::Caption;
 use crate::model::cluster::Cluster;
-use crate::model::graph::{Break, Link, Relation, State};
+use crate::model::graph::{Break, Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
 use crate::text;
 
 /// Two labels, each followed by its value, for the first broken reference that one of the `holders` has.
 pub(super) fn callout<'a>(cluster: &Cluster, focus: &Focus<'_>, holders: impl Iterator<Item = &'a ObjectRef>) -> Option<Vec<Caption>> {
-    let mut links = holders.flat_map(|id| cluster.graph.links_from(id));
-    let [(wanted_label, wanted), (found_label, found)] = links.find_map(|link| both_ends(cluster, focus, link))?;
+    let mut references = holders.flat_map(|id| cluster.graph.references_from(id));
+    let [(wanted_label, wanted), (found_label, found)] = references.find_map(|reference| both_ends(cluster, focus, reference))?;
     Some(vec![words(wanted_label.phrase()), Caption::Verbatim(wanted), words(found_label.phrase()), Caption::Verbatim(found)])
 }
 
-fn both_ends(cluster: &Cluster, focus: &Focus<'_>, link: &Link) -> Option<[(Text, String); 2]> {
+fn both_ends(cluster: &Cluster, focus: &Focus<'_>, reference: &Reference) -> Option<[(Text, String); 2]> {
     let graph = &cluster.graph;
-    let target = || link.targets.first().and_then(|id| graph.spec(id));
+    let target = || reference.targets.first().and_then(|id| graph.spec(id));
     let listed = |all: Vec<&str>| Some(all.join(", ")).filter(|it| !it.is_empty());
-    Some(match &link.state {
-        State::Broken(Break::NearMiss(near)) if link.relation == Relation::Selects => {
+    Some(match &reference.state {
+        State::Broken(Break::NearMiss(near)) if reference.relation == Relation::Selects => {
             let spec = graph.spec(near).or_else(|| graph.workload_of(cluster, near))?;
             let labels = spec.pod_labels().or_else(|| spec.labels())?;
-            let selector = link.field.get("matchLabels").unwrap_or(&link.field);
+            let selector = reference.field.get("matchLabels").unwrap_or(&reference.field);
             let (mut wanted, mut found) = (split(selector), split(labels));
             // Labels on which both agree do not explain anything.
             let same: Vec<String> = wanted.iter().filter(|it| found.contains(it)).cloned().collect();
@@ -37,15 +37,15 @@ fn both_ends(cluster: &Cluster, focus: &Focus<'_>, link: &Link) -> Option<[(Text
             [(text!("Selector", "选择器"), wanted.join(", ")), (text!("Labels", "标签"), found.join(", "))]
         }
         State::Broken(Break::NearMiss(near)) => {
-            [(text!("Refers to", "引用的是"), link.wanted.name.clone()), (text!("Exists", "实际存在"), near.name.clone())]
+            [(text!("Refers to", "引用的是"), reference.wanted.name.clone()), (text!("Exists", "实际存在"), near.name.clone())]
         }
         State::Broken(Break::OtherNamespace(near)) => {
-            [(text!("Looks in", "查找于"), link.wanted.namespace.clone()?), (text!("Exists in", "实际位于"), near.namespace.clone()?)]
+            [(text!("Looks in", "查找于"), reference.wanted.namespace.clone()?), (text!("Exists in", "实际位于"), near.namespace.clone()?)]
         }
         State::Broken(Break::NoPort) => {
             let ports = target()?.service_ports().into_iter().filter_map(|it| it.number.text()).collect();
             [
-                (text!("Uses port", "使用端口"), link.port.as_ref()?.literal()?.to_owned()),
+                (text!("Uses port", "使用端口"), reference.port.as_ref()?.literal()?.to_owned()),
                 (text!("Service has", "Service 端口"), listed(ports)?),
             ]
         }
@@ -53,9 +53,11 @@ fn both_ends(cluster: &Cluster, focus: &Focus<'_>, link: &Link) -> Option<[(Text
             let keys = target()?.root.select("data|stringData|binaryData.*").into_iter().map(|it| it.key.as_str()).collect();
             [(text!("Reads key", "读取的键"), key.text()?.to_owned()), (text!("Keys", "现有的键"), listed(keys)?)]
         }
-        State::Resolved if link.relation == Relation::Selects && focus.joins(std::slice::from_ref(&link.from), &link.targets) => {
-            let declared = graph.selected_workloads(cluster, &link.from).first()?.container_ports();
-            let sent = graph.spec(&link.from)?.service_ports().into_iter().filter_map(|it| it.target?.literal());
+        State::Resolved
+            if reference.relation == Relation::Selects && focus.joins(std::slice::from_ref(&reference.from), &reference.targets) =>
+        {
+            let declared = graph.selected_workloads(cluster, &reference.from).first()?.container_ports();
+            let sent = graph.spec(&reference.from)?.service_ports().into_iter().filter_map(|it| it.target?.literal());
             let missed = sent.filter(|port| declared.iter().all(|it| !it.is(port))).collect();
             let ports = declared.iter().filter_map(|it| it.number.text()).collect();
             [(text!("targetPort", "targetPort"), listed(missed)?), (text!("Pods declare", "Pod 声明的端口"), listed(ports)?)]

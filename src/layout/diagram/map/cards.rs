@@ -128,7 +128,7 @@ pub(in crate::layout::diagram) fn object(report: &Ranked<'_>, id: &ObjectRef) ->
     }
     let cluster = &report.cluster;
     let (listed, kind) = (cluster.others.get(id), id.kind.short_name());
-    let all_hosts: BTreeSet<&str> = cluster.graph.links_from(id).iter().flat_map(|link| cluster.graph.hosts(link)).collect();
+    let all_hosts: BTreeSet<&str> = cluster.graph.references_from(id).iter().flat_map(|reference| cluster.graph.hosts(reference)).collect();
     let host =
         all_hosts.first().map(|first| if all_hosts.len() > 1 { format!("{first} +{}", all_hosts.len() - 1) } else { (*first).to_owned() });
     let printed = listed.filter(|_| is_way_in(&id.kind)).map(hosts).filter(|host| host.contains('.'));

@@ -19,9 +19,13 @@ const LISTED: usize = 90;
 
 /// The namespaces in which an arrow may end at any workload, so that each needs its card.
 pub(super) fn connected_namespaces(cluster: &Cluster) -> BTreeSet<&str> {
-    let linked = cluster.graph.links().iter().flat_map(|link| [&link.from, &link.wanted].into_iter().chain(link.ends().first()));
+    let referred = cluster
+        .graph
+        .references()
+        .iter()
+        .flat_map(|reference| [&reference.from, &reference.wanted].into_iter().chain(reference.ends().first()));
     let endpoints = cluster.others.keys().filter(|id| matches!(id.kind, Kind::Endpoints | Kind::EndpointSlice));
-    linked.chain(endpoints).map(|id| id.namespace.as_deref().unwrap_or_default()).collect()
+    referred.chain(endpoints).map(|id| id.namespace.as_deref().unwrap_or_default()).collect()
 }
 
 /// The card for the workloads about which the text says only that their pods are ready; `None` if the namespace is small.

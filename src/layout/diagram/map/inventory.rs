@@ -230,7 +230,8 @@ impl Inventory {
     /// Adds the Ingresses, routes and gateways. Webhooks and `APIServices` also route to Services, but not for users.
     fn add_entries(&mut self, report: &Ranked<'_>) {
         let cluster = &report.cluster;
-        let routes = cluster.graph.links().iter().filter(|it| it.relation == Relation::Routes && it.from.kind.namespaced() != Some(false));
+        let routes =
+            cluster.graph.references().iter().filter(|it| it.relation == Relation::Routes && it.from.kind.namespaced() != Some(false));
         let gateways = cluster.graph.of_kind("Gateway").iter().map(|it| &it.id);
         // A table of Ingresses does not show their Services.
         let listed = cluster.others.keys().filter(|it| is_way_in(&it.kind));

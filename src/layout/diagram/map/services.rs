@@ -78,7 +78,7 @@ fn workloads_behind(all: &Inventory, report: &Ranked<'_>, index: &Index<'_>, ser
     }
     let behind = index.behind(service);
     let pods = if let Behind::Pods(pods) = &behind { pods.as_slice() } else { &[] };
-    let selected = report.cluster.graph.selection(&service.id).map(|link| link.ends()).unwrap_or_default();
+    let selected = report.cluster.graph.selection(&service.id).map(|reference| reference.ends()).unwrap_or_default();
     let ends = pods.iter().map(|pod| &pod.id).take(MAX_ENDS).chain(selected.iter().take(MAX_ENDS));
     let found: BTreeSet<usize> = ends.filter_map(|id| all.find(report, id)).collect();
     found.into_iter().filter(|at| all.items.get(*at).is_some_and(|item| !item.is_hook)).collect()
@@ -92,7 +92,7 @@ fn namesake(all: &Inventory, report: &Ranked<'_>, service: &Other, stores: &[usi
         let card = |kind: Kind| all.index.get(&object_ref(kind, service.id.namespace.as_deref(), name));
         [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Pod].into_iter().find_map(card)
     };
-    let is_mismatch = report.cluster.graph.selection(&service.id).is_some_and(|link| link.broken().is_some());
+    let is_mismatch = report.cluster.graph.selection(&service.id).is_some_and(|reference| reference.broken().is_some());
     let exact = named(name);
     if exact.is_some() || is_mismatch {
         return exact;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use crate::model::graph::Graph;
 use crate::model::graph::calls::{Found, call, has_word};
-use crate::model::graph::link::{Link, Relation};
+use crate::model::graph::reference::{Reference, Relation};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Spec;
 
-/// Words in the name of a variable whose web address is called. Other web addresses are often links for users.
+/// Words in the name of a variable whose web address is called. Other web addresses are often references for users.
 const CALLED: [&str; 8] = ["api", "backend", "endpoint", "gateway", "proxy", "service", "upstream", "webhook"];
 /// Words for databases and brokers, as the names of settings and the schemes of URLs have them.
 #[rustfmt::skip]
@@ -19,7 +19,7 @@ const STORES: &[&str] = &[
 /// Their default ports.
 const STORE_PORTS: [u16; 10] = [1433, 3306, 4222, 5432, 5672, 6379, 9042, 9092, 11211, 27017];
 
-pub(super) fn link(graph: &Graph, caller: &Spec, found: &Found<'_>) -> Option<Link> {
+pub(super) fn reference(graph: &Graph, caller: &Spec, found: &Found<'_>) -> Option<Reference> {
     let Found { field, address, .. } = found;
     let is_outside = || !address.is_ip() && graph.service_name(caller.namespace(), address.host).is_none();
     (is_called(found) && is_outside()).then(|| call(caller, Relation::CallsOutside, field, address, ObjectRef::outside_host(address.host)))
@@ -46,8 +46,8 @@ pub(super) fn is_store(found: &Found<'_>) -> bool {
 }
 
 /// One call for each caller and host. The hosts of the `known` routes are the cluster's own.
-pub(in crate::model::graph) fn without_own_hosts(graph: &Graph, mut calls: Vec<Link>, known: &[Link]) -> Vec<Link> {
-    let own: BTreeSet<&str> = known.iter().flat_map(|link| graph.hosts(link)).collect();
+pub(in crate::model::graph) fn without_own_hosts(graph: &Graph, mut calls: Vec<Reference>, known: &[Reference]) -> Vec<Reference> {
+    let own: BTreeSet<&str> = known.iter().flat_map(|reference| graph.hosts(reference)).collect();
     let mut seen = BTreeSet::new();
     calls.retain(|call| !own.contains(call.wanted.name.as_str()) && seen.insert((call.from.clone(), call.wanted.name.clone())));
     calls

@@ -6,7 +6,7 @@ use crate::diagnose::finding::Severity;
 use crate::explain::journey::Actor;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
-use crate::model::graph::{Link, Relation};
+use crate::model::graph::{Reference, Relation};
 use crate::model::identity::{backends, is_dns_service, whole_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -34,7 +34,7 @@ pub(super) enum Start<'a> {
 pub(super) struct Target<'a> {
     pub start: Start<'a>,
     /// The field in which the route or the caller names the Service.
-    link: Option<&'a Link>,
+    reference: Option<&'a Reference>,
     pub service: Option<&'a Other>,
     /// Those that work come first.
     pub pods: Vec<&'a Pod>,
@@ -57,26 +57,28 @@ pub(super) struct Network<'a> {
 impl<'a> Target<'a> {
     /// The usual path, for a text without Services.
     pub const USUAL: Self =
-        Self { start: Start::Route(None), link: None, service: None, pods: Vec::new(), workloads: Vec::new(), backend_fault: None };
+        Self { start: Start::Route(None), reference: None, service: None, pods: Vec::new(), workloads: Vec::new(), backend_fault: None };
 
     pub fn has_entry(&self) -> bool {
         !matches!(self.start, Start::Caller(_))
     }
 
     /// The same Service, reached through a route or a call.
-    fn through(&self, link: &'a Link) -> Option<Self> {
-        let start = match link.relation {
+    fn through(&self, reference: &'a Reference) -> Option<Self> {
+        let start = match reference.relation {
             // Webhooks and aggregated APIs route to Services too, but serve no user.
-            Relation::Routes if link.from.namespace.is_some() || link.from.kind == Kind::Ingress => Start::Route(Some(&link.from)),
-            Relation::Calls | Relation::Connects => Start::Caller(Some(&link.from)),
+            Relation::Routes if reference.from.namespace.is_some() || reference.from.kind == Kind::Ingress => {
+                Start::Route(Some(&reference.from))
+            }
+            Relation::Calls | Relation::Connects => Start::Caller(Some(&reference.from)),
             _ => return None,
         };
-        Some(Self { start, link: Some(link), ..self.clone() })
+        Some(Self { start, reference: Some(reference), ..self.clone() })
     }
 
     /// Whether a fault is about this Service, and not about another that the route or the caller names.
     fn is_meant_by(&self, fault: &Fault<'_>) -> bool {
-        let mut fields = self.link.into_iter().flat_map(|link| std::iter::once(&link.field).chain(&link.port));
+        let mut fields = self.reference.into_iter().flat_map(|reference| std::iter::once(&reference.field).chain(&reference.port));
         self.service.is_some_and(|service| fault.names(&service.id))
             || fields.any(|field| fault.finding.evidence.iter().any(|proof| field.has_line(proof.span)))
     }
@@ -103,20 +105,20 @@ impl<'a> Network<'a> {
             let start = exposure(service).map_or(Start::Caller(None), Start::Exposed);
             let workloads = backends(self.cluster, &service.id).workloads;
             let backend_fault = self.backend_fault(service, &pods, &workloads);
-            let direct = Target { start, link: None, service: Some(service), pods, workloads, backend_fault };
-            let linked: Vec<Target<'a>> = graph.links_to(&service.id).filter_map(|link| direct.through(link)).collect();
+            let direct = Target { start, reference: None, service: Some(service), pods, workloads, backend_fault };
+            let referred: Vec<Target<'a>> = graph.references_to(&service.id).filter_map(|reference| direct.through(reference)).collect();
             targets.push(direct);
-            targets.extend(linked);
+            targets.extend(referred);
         }
         // A route or a call can fail although its Service is not in the text, or because of that.
-        let loose = graph.links().iter().filter(|link| link.wanted.kind == Kind::Service && link.targets.is_empty());
-        let routes = self.cluster.others_of(&Kind::Ingress).filter(|route| graph.links_from(&route.id).is_empty());
+        let loose = graph.references().iter().filter(|reference| reference.wanted.kind == Kind::Service && reference.targets.is_empty());
+        let routes = self.cluster.others_of(&Kind::Ingress).filter(|route| graph.references_from(&route.id).is_empty());
         let routes = routes.map(|route| Target { start: Start::Route(Some(&route.id)), ..Target::USUAL });
         let is_blocked = |target: &Target<'a>| match target.start {
             Start::Caller(Some(caller)) => self.call_fault(target, caller, Actor::Dns).is_some(),
             _ => [Actor::Entry, Actor::Service].into_iter().any(|to| self.obstacle(target, to).is_some()),
         };
-        targets.extend(loose.filter_map(|link| Target::USUAL.through(link)).chain(routes).filter(is_blocked));
+        targets.extend(loose.filter_map(|reference| Target::USUAL.through(reference)).chain(routes).filter(is_blocked));
         targets
     }
 
@@ -164,8 +166,9 @@ impl<'a> Network<'a> {
             return Some(Obstacle::new(effect, self.faults.of_role(Role::Ingress)));
         }
         let is_of_entry = |fault: &Fault<'_>| matches!(fault.sites(), (Some(Site::Entry), target) if target != Some(Site::Service));
-        let links = route.into_iter().flat_map(|route| self.cluster.graph.links_from(route));
-        let gateways: Vec<&ObjectRef> = links.filter(|link| link.relation == Relation::Attaches).flat_map(|link| &*link.targets).collect();
+        let references = route.into_iter().flat_map(|route| self.cluster.graph.references_from(route));
+        let gateways: Vec<&ObjectRef> =
+            references.filter(|reference| reference.relation == Relation::Attaches).flat_map(|reference| &*reference.targets).collect();
         // A fault of another route names the Gateway too.
         let is_of_gateway = |fault: &Fault<'_>| gateways.contains(&&fault.finding.subject) && is_of_entry(fault);
         let fault = self.faults.about(route, &is_of_entry).or_else(|| self.faults.about(gateways.iter().copied(), &is_of_gateway));
@@ -173,14 +176,14 @@ impl<'a> Network<'a> {
     }
 
     fn route_fault(&self, target: &Target<'a>, route: &ObjectRef) -> Option<Fault<'a>> {
-        let mut links = self.cluster.graph.links_from(route).iter().filter(|link| link.relation == Relation::Routes);
-        let has_others = links.any(|link| target.link.is_some_and(|own| own.wanted != link.wanted));
+        let mut references = self.cluster.graph.references_from(route).iter().filter(|reference| reference.relation == Relation::Routes);
+        let has_others = references.any(|reference| target.reference.is_some_and(|own| own.wanted != reference.wanted));
         self.faults.about([route], &|fault| fault.finding.subject == *route && (!has_others || target.is_meant_by(fault)))
     }
 
     /// Why one workload cannot look up the Service, or cannot connect to it.
     fn call_fault(&self, target: &Target<'a>, caller: &ObjectRef, to: Actor) -> Option<Fault<'a>> {
-        let wanted = &target.link?.wanted;
+        let wanted = &target.reference?.wanted;
         let blocks = |fault: &Fault<'_>| {
             let call = fault.finding.evidence.marks.as_ref().and_then(|marks| marks.call.as_ref());
             let is_unreachable = call.is_some_and(|call| call.to == *wanted) && fault.finding.has_tag(Tag::Unreachable);
@@ -254,7 +257,7 @@ impl<'a> Network<'a> {
 
     /// Workloads, and the `NetworkPolicies` that select them.
     fn with_policies(&self, workloads: &[ObjectRef]) -> Vec<ObjectRef> {
-        let holders = workloads.iter().flat_map(|id| self.cluster.graph.links_to(id)).map(|link| &link.from);
+        let holders = workloads.iter().flat_map(|id| self.cluster.graph.references_to(id)).map(|reference| &reference.from);
         holders.filter(|id| id.kind == Kind::NetworkPolicy).chain(workloads).cloned().collect()
     }
 

@@ -6,11 +6,11 @@ use crate::catalogue::level::Level;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::log_findings::is_about_pod;
 use crate::diagnose::families::service_log::last_word;
-use crate::diagnose::link::Edge;
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES};
+use crate::diagnose::join::Edge;
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Record;
-use crate::diagnose::texts::link_same_object as texts;
+use crate::diagnose::texts::join_same_object as texts;
 use crate::model::identity::{Basis, identify, runs_pods, whole_of};
 
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use crate::base::span::Span;
 use crate::diagnose::families::service_log::{Duty, duty};
-use crate::diagnose::link::dependants::Providers;
-use crate::diagnose::link::dependants::cluster_wide::waits_for_node;
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, MAX_CAUSES, is_node_down};
+use crate::diagnose::join::dependants::Providers;
+use crate::diagnose::join::dependants::cluster_wide::waits_for_node;
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES, is_node_down};
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::link_dependants as texts;
+use crate::diagnose::texts::join_dependants as texts;
 use crate::model::identity::Basis;
 use crate::model::node::Node;
 

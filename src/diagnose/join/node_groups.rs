@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnose::link::Edge;
+use crate::diagnose::join::Edge;
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::link_node_groups as texts;
+use crate::diagnose::texts::join_node_groups as texts;
 use crate::model::identity::Basis;
 use crate::model::node_group;
 

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::catalogue::schema::Speaker;
-use crate::diagnose::link::Edge;
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, Key};
+use crate::diagnose::join::Edge;
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::calls_of;
-use crate::diagnose::texts::link_dependants as texts;
+use crate::diagnose::texts::join_dependants as texts;
 use crate::model::graph::Relation;
 use crate::model::identity::{Basis, backends};
 
@@ -61,7 +61,7 @@ impl<'a> Target<'a> {
         if let Some(pod) = cluster.pods.get(id) {
             return Self { refusing: faults.stopping_pod(pod), erring: errors_of(id), callees: Vec::new(), basis: Basis::Proved };
         }
-        if id.kind != Kind::Service && graph.links_from(id).iter().any(|link| link.relation == Relation::Routes) {
+        if id.kind != Kind::Service && graph.references_from(id).iter().any(|reference| reference.relation == Relation::Routes) {
             let refusing = faults.find(&Key::Object(id.clone()), &|fault| fault.subject == *id && !fault.has_tag(Tag::FailsRequests));
             return Self { refusing, erring: Vec::new(), callees: Vec::new(), basis: Basis::Guessed };
         }
@@ -74,7 +74,7 @@ impl<'a> Target<'a> {
             Some(_) => {}
             None => {
                 let calls = graph.selected_workloads(cluster, id).into_iter().flat_map(|workload| calls_of(cluster, &workload.id));
-                callees.extend(calls.flat_map(|link| link.targets.iter()));
+                callees.extend(calls.flat_map(|reference| reference.targets.iter()));
             }
         }
         Self { refusing, erring: behind.workloads.iter().flat_map(errors_of).collect(), callees, basis }

@@ -2,11 +2,11 @@
 
 use crate::base::command_line::{CommandLine, without_pod_kind};
 use crate::diagnose::families::reported::is_failed_check;
-use crate::diagnose::link::Edge;
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, MAX_CAUSES};
+use crate::diagnose::join::Edge;
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
-use crate::diagnose::texts::link_checks as texts;
+use crate::diagnose::texts::join_checks as texts;
 use crate::model::identity::{Basis, whole_of};
 use crate::model::statement::Carrier;
 

@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use crate::base::kind::stem_of;
 use crate::base::strings::is_generated;
 use crate::diagnose::families::relatives::missing_objects;
-use crate::diagnose::link::Edge;
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, MAX_CAUSES};
+use crate::diagnose::join::Edge;
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES};
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::link_resources as texts;
+use crate::diagnose::texts::join_resources as texts;
 use crate::model::graph::Relation;
 use crate::model::identity::Basis;
 use crate::model::spec::may_be_same_namespace;
 
-/// The links that references prove.
+/// The causes that references prove.
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
     let graph = &faults.input.graph;
     let mut edges = Vec::new();
@@ -21,10 +21,12 @@ pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
         let mut add = |cause: &ObjectRef, because: Wording| {
             edges.extend(Explanation::new(faults.stopping(cause), because, Basis::Proved).iter().flat_map(|found| found.edges(effect.at)));
         };
-        for link in
-            graph.links_from(&effect.subject).iter().filter(|link| matches!(link.relation, Relation::DependsOn | Relation::CreatedBy))
+        for reference in graph
+            .references_from(&effect.subject)
+            .iter()
+            .filter(|reference| matches!(reference.relation, Relation::DependsOn | Relation::CreatedBy))
         {
-            add(&link.wanted, say!(depends_on, kind = link.wanted.kind.name(), name = link.wanted.name));
+            add(&reference.wanted, say!(depends_on, kind = reference.wanted.kind.name(), name = reference.wanted.name));
         }
         for product in missing_objects(faults.input, effect) {
             if let Some(producer) = graph.operators.producer(&product).filter(|producer| **producer != effect.subject) {
@@ -35,7 +37,7 @@ pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
     edges
 }
 
-/// The links that only names suggest, as in tables: a status names what it waits for, and a child is named after its owner.
+/// The causes that only names suggest, as in tables: a status names what it waits for, and a child is named after its owner.
 pub(super) fn guessed_edges(faults: &Faults<'_>) -> Vec<Edge> {
     let effects: Vec<&Fault<'_>> = faults.all.iter().filter(|fault| fault.subject.kind.is_custom()).collect();
     if effects.is_empty() {

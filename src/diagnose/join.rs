@@ -20,11 +20,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::order::equal_range;
 use crate::diagnose::families::reported::is_reported;
-use crate::diagnose::link::faults::Faults;
-use crate::diagnose::link::node_groups::NodeGroup;
+use crate::diagnose::join::faults::Faults;
+use crate::diagnose::join::node_groups::NodeGroup;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
-use crate::diagnose::texts::link as texts;
+use crate::diagnose::texts::join as texts;
 use crate::model::health::Health;
 use crate::model::identity::Basis;
 
@@ -66,7 +66,7 @@ impl Cascade {
 }
 
 /// Chooses the cause of each candidate: the most certain, severe and deep one that closes no cycle.
-pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
+pub(super) fn join(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     let cluster = input.cluster;
     let faults = Faults::new(input, candidates);
     let mut edges = edges(&faults, candidates);
@@ -104,7 +104,7 @@ pub(super) fn link(input: &Input<'_>, candidates: &[Candidate]) -> Causes {
     for edge in paste::edges(input, &alarms) {
         causes.choose(edge);
     }
-    // Any reason in the text overrules a usual link, also one for another finding about the same pods.
+    // Any reason in the text overrules a usual cause, also one for another finding about the same pods.
     for edge in usual {
         if !faults.all.get(edge.effect).is_some_and(|effect| faults.has_own_reason(effect)) {
             causes.choose(edge);

@@ -14,8 +14,8 @@ mod usual;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use crate::diagnose::link::Edge;
-use crate::diagnose::link::faults::{Explanation, Fault, Faults};
+use crate::diagnose::join::Edge;
+use crate::diagnose::join::faults::{Explanation, Fault, Faults};
 use crate::model::component::Role;
 
 /// Finds the faults of one kind of provider; `None` if the effect does not need it, or it works.

@@ -1,11 +1,11 @@
-//! Links a cause found in the output of a suggested command, run on the suggested node, to the finding that suggested the command.
+//! Joins a cause found in the output of a suggested command, run on the suggested node, to the finding that suggested the command.
 
 use crate::diagnose::command::Request;
 use crate::diagnose::finding::Place;
-use crate::diagnose::link::Edge;
+use crate::diagnose::join::Edge;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
-use crate::diagnose::texts::link_answers as texts;
+use crate::diagnose::texts::join_answers as texts;
 use crate::model::identity::{Basis, is_same_host, node_of_host};
 use crate::model::object_ref::NODE;
 

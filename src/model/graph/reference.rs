@@ -15,9 +15,9 @@ const HOST: &str = "Host";
 /// The key of a field that stands for a log line.
 pub(super) const LOG: &str = "log";
 
-/// One reference from an object to others.
+/// A reference from an object to others.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Link {
+pub(crate) struct Reference {
     /// The object that holds it. For a reference in a pod template, the workload.
     pub from: ObjectRef,
     pub relation: Relation,
@@ -85,7 +85,7 @@ impl Relation {
 }
 
 impl ObjectRef {
-    /// A host outside the cluster, as the target of a link.
+    /// A host outside the cluster, as the target of a reference.
     pub(crate) fn outside_host(host: &str) -> Self {
         Self::cluster_scoped(Kind::Other(HOST.to_owned()), host.to_ascii_lowercase())
     }
@@ -114,13 +114,13 @@ pub(crate) enum Break {
     NearMiss(ObjectRef),
     /// The target exists, but not in the namespace in which it is looked up.
     OtherNamespace(ObjectRef),
-    /// The target lacks this one of [`Link::keys`].
+    /// The target lacks this one of [`Reference::keys`].
     NoKey(Node),
-    /// The target lacks [`Link::port`].
+    /// The target lacks [`Reference::port`].
     NoPort,
 }
 
-impl Link {
+impl Reference {
     /// A reference that has not been resolved yet.
     pub(super) fn new(from: &ObjectRef, relation: Relation, field: &Node, wanted: ObjectRef) -> Self {
         Self {

@@ -1,10 +1,10 @@
-//! The candidates as the general links see them: what each stops, and in which phase. Effects look up their causes here.
+//! The candidates as the general ways of joining see them: what each stops, and in which phase. Effects look up their causes here.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::providers::gives_reason;
-use crate::diagnose::link::{Edge, strength};
+use crate::diagnose::join::{Edge, strength};
 use crate::diagnose::phase;
 use crate::diagnose::prelude::*;
 use crate::model::component::Role;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::pending::{blocking_cordons, closed_home, waits_for_lost_node};
-use crate::diagnose::link::dependants::cluster_wide::{outage, outage_of_role, waits_for_node};
-use crate::diagnose::link::dependants::{Providers, Shared};
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES, is_node_down};
+use crate::diagnose::join::dependants::cluster_wide::{outage, outage_of_role, waits_for_node};
+use crate::diagnose::join::dependants::{Providers, Shared};
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES, is_node_down};
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::link_dependants as texts;
+use crate::diagnose::texts::join_dependants as texts;
 use crate::model::component::Role;
 use crate::model::identity::{Basis, role_of};
 use crate::model::node::Node;

@@ -1,9 +1,9 @@
 //! A part of a known product may crash because a part that it calls is down.
 
-use crate::diagnose::link::dependants::Providers;
-use crate::diagnose::link::faults::{Explanation, Fault, Key};
+use crate::diagnose::join::dependants::Providers;
+use crate::diagnose::join::faults::{Explanation, Fault, Key};
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::link_dependants as texts;
+use crate::diagnose::texts::join_dependants as texts;
 use crate::model::identity::Basis;
 use crate::model::records::{Record, record_of_pod};
 

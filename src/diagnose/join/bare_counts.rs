@@ -2,13 +2,13 @@
 
 use crate::base::time::Stamp;
 use crate::diagnose::families::leftovers::{has_failed_for_long, is_forgotten};
-use crate::diagnose::link::Edge;
-use crate::diagnose::link::faults::{Fault, Faults, Key};
+use crate::diagnose::join::Edge;
+use crate::diagnose::join::faults::{Fault, Faults, Key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::calls_of;
 use crate::diagnose::read::standing::requests::{Outage, outage_of, pods_behind};
-use crate::diagnose::texts::link as texts;
+use crate::diagnose::texts::join as texts;
 use crate::model::graph::Relation;
 use crate::model::identity::{Basis, whole_of};
 use crate::model::pod::BACK_OFF_CAP_SECS;
@@ -77,12 +77,12 @@ fn is_worker_of(cluster: &Cluster, outage: &Outage<'_>, cause: &Fault<'_>) -> bo
     let Some(worker) = cluster.graph.workload_of(cluster, &cause.subject).map(|spec| &spec.id) else { return false };
     worker.kind == Kind::Deployment
         && cluster.graph.services_of(worker).next().is_none()
-        && calls_of(cluster, worker).flat_map(|link| link.targets.iter()).any(|target| outage.needs.contains(&target))
+        && calls_of(cluster, worker).flat_map(|reference| reference.targets.iter()).any(|target| outage.needs.contains(&target))
 }
 
 fn has_own_route(cluster: &Cluster, cause: &Fault<'_>) -> bool {
     let services = cluster.graph.services_behind(cluster, &cause.subject);
-    services.into_iter().flat_map(|service| cluster.graph.links_to(service)).any(|link| link.relation == Relation::Routes)
+    services.into_iter().flat_map(|service| cluster.graph.references_to(service)).any(|reference| reference.relation == Relation::Routes)
 }
 
 /// Whether the requests still worked long after the pods went down, or already failed long before they were created.

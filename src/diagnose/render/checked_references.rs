@@ -7,21 +7,21 @@ use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::families::wiring::{described, manifests};
 use crate::model::cluster::{Cluster, is_bare_value};
-use crate::model::graph::{Link, Relation, State};
+use crate::model::graph::{Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
 use crate::phrase;
 
-/// How many links are named, and how many kinds of absent objects are asked for.
+/// How many references are named, and how many kinds of absent objects are asked for.
 const MAX_NAMED: usize = 4;
 
-fn links(cluster: &Cluster) -> impl Iterator<Item = &Link> {
-    manifests(cluster).flat_map(|it| cluster.graph.links_from(&it.id)).filter(|it| it.relation.is_declared())
+fn references(cluster: &Cluster) -> impl Iterator<Item = &Reference> {
+    manifests(cluster).flat_map(|it| cluster.graph.references_from(&it.id)).filter(|it| it.relation.is_declared())
 }
 
 /// `3 valid references ( Ingress shop → Service web, …)`; `None` if there are none.
 pub(super) fn checked(cluster: &Cluster) -> Option<Phrase> {
-    let sound = links(cluster).filter(|it| it.state == State::Resolved);
+    let sound = references(cluster).filter(|it| it.state == State::Resolved);
     let ends: BTreeSet<(Relation, &ObjectRef, &ObjectRef)> =
         sound.filter_map(|it| Some((it.relation, &it.from, it.targets.last()?))).collect();
     let named: Vec<String> = ends.iter().take(MAX_NAMED).map(|(_, from, to)| format!("{} → {}", described(from), described(to))).collect();
@@ -36,9 +36,9 @@ pub(super) fn checked(cluster: &Cluster) -> Option<Phrase> {
 /// The objects that manifests need and that were not pasted, by kind and namespace.
 pub(super) fn not_pasted(cluster: &Cluster) -> Vec<Gap> {
     let is_needed =
-        |it: &&Link| it.state == State::NotPasted && !it.is_optional && !matches!(it.relation, Relation::Selects | Relation::Calls);
+        |it: &&Reference| it.state == State::NotPasted && !it.is_optional && !matches!(it.relation, Relation::Selects | Relation::Calls);
     let is_askable = |id: &&ObjectRef| [id.kind.name(), &id.name].into_iter().chain(id.namespace.as_deref()).all(is_bare_value);
-    let wanted: BTreeSet<&ObjectRef> = links(cluster).filter(is_needed).map(|it| &it.wanted).filter(is_askable).collect();
+    let wanted: BTreeSet<&ObjectRef> = references(cluster).filter(is_needed).map(|it| &it.wanted).filter(is_askable).collect();
     let wanted: Vec<&ObjectRef> = wanted.into_iter().collect();
     let gap = |group: &[&ObjectRef]| {
         let (first, names) = (group.first()?, || group.iter().map(|id| id.name.as_str()));

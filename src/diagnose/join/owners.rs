@@ -1,9 +1,9 @@
 //! Whatever stops pods explains their workload, their Services and their budgets. A failing object of any kind explains its owners.
 
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, Key};
-use crate::diagnose::link::{Edge, same_object};
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key};
+use crate::diagnose::join::{Edge, same_object};
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::link_owners as texts;
+use crate::diagnose::texts::join_owners as texts;
 use crate::model::identity::{Basis, backends, runs_pods};
 use crate::model::query::pdb;
 use crate::model::query::replicas::selects;

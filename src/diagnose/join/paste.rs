@@ -1,11 +1,11 @@
 //! A small paste is one question. A message that nothing else has claimed may be the reason for a fault beside it.
 
 use crate::diagnose::families::reported::is_failed_check;
-use crate::diagnose::link::Edge;
-use crate::diagnose::link::faults::Fault;
+use crate::diagnose::join::Edge;
+use crate::diagnose::join::faults::Fault;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
-use crate::diagnose::texts::link_paste as texts;
+use crate::diagnose::texts::join_paste as texts;
 use crate::model::identity::Basis;
 
 /// With more incidents, a text surveys a cluster and does not follow one fault.

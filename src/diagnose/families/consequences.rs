@@ -1,11 +1,11 @@
-//! Causal links that several rules share. Each function says why an effect follows from a cause; `None` if it does not.
+//! Consequences that several rules share. Each function says why an effect follows from a cause; `None` if it does not.
 
 use crate::catalogue::eviction::{Pressure, pressures};
 use crate::catalogue::said::Said;
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, refusal};
-use crate::diagnose::texts::families_causal_links as texts;
+use crate::diagnose::texts::families_consequences as texts;
 use crate::model::component::Role;
 use crate::model::query::node_fit::{selected, selector, untolerated};
 use crate::model::query::pods::pods_of;

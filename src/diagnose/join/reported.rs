@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use crate::diagnose::families::reported::{failed_request, is_reported, namespace_of, server_error};
 use crate::diagnose::families::survey::examined_application;
-use crate::diagnose::link::bare_counts::is_down;
-use crate::diagnose::link::faults::{Fault, Faults, Key};
-use crate::diagnose::link::{Edge, strength};
+use crate::diagnose::join::bare_counts::is_down;
+use crate::diagnose::join::faults::{Fault, Faults, Key};
+use crate::diagnose::join::{Edge, strength};
 use crate::diagnose::prelude::*;
-use crate::diagnose::texts::link as texts;
+use crate::diagnose::texts::join as texts;
 use crate::model::identity::{Basis, whole_of};
 
 /// The outage of each namespace, as the index of its fault. `None` stands for the namespace that the user has examined.
@@ -30,7 +30,7 @@ fn edge(faults: &Faults<'_>, symptom: &Fault<'_>, outages: &mut Outages) -> Opti
         Kind::Service | Kind::Ingress => fault_of(subject.clone()).or_else(|| outage(faults, symptom, outages)),
         _ => fault_of(subject.clone()).or_else(|| fault_of(whole_of(input, subject))),
     };
-    // The link only adds an impact, so it leaves the confidence in the cause alone.
+    // The edge only adds an impact, so it leaves the confidence in the cause alone.
     let because = if symptom.has_tag(Tag::Alert) { say!(same_as_alert) } else { say!(same_as_request) };
     Some(Edge { cause: cause?, effect: symptom.at, because, basis: Basis::Proved })
 }

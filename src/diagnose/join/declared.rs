@@ -1,13 +1,13 @@
-//! The links that rules declare, for special knowledge such as what needs etcd's quorum.
+//! The consequences that rules declare, for special knowledge such as what needs etcd's quorum.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnose::link::Edge;
+use crate::diagnose::join::Edge;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
 use crate::model::identity::Basis;
 
-/// After this many pairs for one link, a cause is compared only with the findings about its own workloads and nodes.
+/// After this many pairs for one consequence, a cause is compared only with the findings about its own workloads and nodes.
 const MAX_PAIRS: usize = 100_000;
 
 pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
@@ -15,13 +15,13 @@ pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
     let mut pairs: BTreeMap<(&str, &str), usize> = BTreeMap::new();
     let mut edges = Vec::new();
     for (at, cause) in candidates.iter().enumerate() {
-        for link in cause.rule.iter().flat_map(|rule| rule.explains) {
-            let all = index.with_id(link.effect);
-            let compared = pairs.entry((cause.id, link.effect)).or_default();
+        for consequence in cause.rule.iter().flat_map(|rule| rule.explains) {
+            let all = index.with_id(consequence.effect);
+            let compared = pairs.entry((cause.id, consequence.effect)).or_default();
             let effects = if *compared < MAX_PAIRS { all.iter().copied().collect() } else { near(input, &index, cause) };
             *compared += effects.len();
             for effect in effects.into_iter().filter(|effect| *effect != at && all.binary_search(effect).is_ok()) {
-                if let Some(because) = candidates.get(effect).and_then(|effect| (link.because)(input, cause, effect)) {
+                if let Some(because) = candidates.get(effect).and_then(|effect| (consequence.because)(input, cause, effect)) {
                     edges.push(Edge { cause: at, effect, because, basis: Basis::Proved });
                 }
             }

@@ -3,12 +3,12 @@
 use crate::base::strings::without_ordinal;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::dns::{lookup_failed, servers};
-use crate::diagnose::link::dependants::{Providers, Shared};
-use crate::diagnose::link::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES, is_node_down};
+use crate::diagnose::join::dependants::{Providers, Shared};
+use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES, is_node_down};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason, refusal};
 use crate::diagnose::read::standing::calls::calls;
-use crate::diagnose::texts::link_dependants as texts;
+use crate::diagnose::texts::join_dependants as texts;
 use crate::model::component::Role;
 use crate::model::identity::{Basis, backends, is_dns_service, role_of, runs_pods};
 use crate::model::query::pods::pod_status;

@@ -2,7 +2,8 @@
 //!
 //! Sources: the API reference of Kubernetes, the Gateway API, Istio, the Prometheus operator, Traefik, OpenShift and KEDA.
 
-use crate::model::graph::link::Relation::{self, Attaches, Needs, Routes, Scales, Uses};
+use crate::model::graph::reference::Relation;
+use crate::model::graph::reference::Relation::{Attaches, Needs, Routes, Scales, Uses};
 use crate::model::spec::{Node, Spec};
 
 /// A reference by name. Paths are those of [`Node::select`], and empty if there is no such field.
