@@ -15,70 +15,39 @@
 use std::rc::Rc;
 
 use crate::diagnose::candidate::Candidate;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::dismissal::Dismissal;
 use crate::diagnose::judge::all_clear::Doubted;
 use crate::diagnose::read::Input;
 use crate::diagnose::recovery::EarlierIncident;
 use crate::diagnose::recovery::outdated::review;
 use crate::diagnose::recovery::review::Reviewed;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::dismissal::Dismissal;
 use crate::diagnose::trace::Trace;
 use crate::model::cluster::Cluster;
 use crate::model::query::replicas::Replicas;
 
 pub(crate) mod advise;
-pub(crate) mod alike;
 pub(crate) mod candidate;
-pub(crate) mod chain_steps;
 mod collect;
 pub(crate) mod command;
-pub mod commands;
 pub mod definition;
-pub(crate) mod depth;
-pub mod diagnosis;
-pub mod dismissal;
-mod duration;
-pub mod edit;
-pub(crate) mod entry_fix;
-mod entry_title;
 pub mod facts;
 pub(crate) mod families;
-pub mod finding;
-pub(crate) mod fix;
-pub mod follow_up;
 mod gate;
-pub mod glance;
-pub mod hanging;
-mod hazard;
-pub mod headline;
-pub mod incident;
 mod join;
 mod judge;
-pub mod kubectl_errors;
-pub(crate) mod marks;
-pub(crate) mod matcher;
 mod merge;
-pub(crate) mod moments;
-pub(crate) mod namespace_filter;
-pub mod outcome;
-mod phase;
-pub mod pod_placement;
 mod prelude;
 mod rank;
 pub mod reach;
 pub(crate) mod read;
-pub mod read_back;
 pub(crate) mod recovery;
 pub(crate) mod render;
+pub mod result;
 pub mod rules;
-pub(crate) mod search;
-pub(crate) mod shell_quote;
-mod short_why;
-pub(crate) mod site;
 mod texts;
 mod trace;
-pub mod unexplained;
-pub mod verdict;
+pub mod views;
 pub(crate) mod wording;
 
 // The stages see the list of rules, never a single rule.
@@ -129,7 +98,7 @@ fn diagnose_state<'a>(
     }
     for at in &causes.probable {
         if let Some(effect) = candidates.get_mut(*at) {
-            effect.confidence = finding::Confidence::Possible;
+            effect.confidence = result::finding::Confidence::Possible;
         }
     }
     // A manifest that was not applied explains nothing that runs, and comes after it.

@@ -102,20 +102,32 @@ pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
 pub mod ui; // the page and its worker
 
 #[doc(inline)]
-pub use crate::{
-    base::i18n::{Lang, Phrase},
-    base::kind::Kind,
-    base::span::Span,
-    diagnose::diagnosis::Diagnosis,
-    diagnose::finding::{Confidence, Evidence, Finding, Place, Proof, Severity, Step},
-    diagnose::headline::Headline,
-    diagnose::incident::{Effect, Incident},
-    diagnose::verdict::Verdict,
-    export::compose::compose,
-    export::json::json,
-    export::line::{Line, Quote},
-    export::markdown::markdown,
-    model::object_ref::ObjectRef,
-    report::Report,
-    session::Session,
-};
+pub use crate::base::i18n::{Lang, Phrase};
+#[doc(inline)]
+pub use crate::base::kind::Kind;
+#[doc(inline)]
+pub use crate::base::span::Span;
+#[doc(inline)]
+pub use crate::diagnose::result::diagnosis::Diagnosis;
+#[doc(inline)]
+pub use crate::diagnose::result::finding::{Confidence, Evidence, Finding, Place, Proof, Severity, Step};
+#[doc(inline)]
+pub use crate::diagnose::result::headline::Headline;
+#[doc(inline)]
+pub use crate::diagnose::result::incident::{Effect, Incident};
+#[doc(inline)]
+pub use crate::diagnose::result::verdict::Verdict;
+#[doc(inline)]
+pub use crate::export::compose::compose;
+#[doc(inline)]
+pub use crate::export::json::json;
+#[doc(inline)]
+pub use crate::export::line::{Line, Quote};
+#[doc(inline)]
+pub use crate::export::markdown::markdown;
+#[doc(inline)]
+pub use crate::model::object_ref::ObjectRef;
+#[doc(inline)]
+pub use crate::report::Report;
+#[doc(inline)]
+pub use crate::session::Session;

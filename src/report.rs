@@ -6,7 +6,7 @@ pub(crate) mod outputs;
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::model::cluster::Cluster;
 use crate::parse::format::MatchCertainty;
 use crate::parse::skim::MAX_MISSES;

@@ -32,7 +32,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
 use crate::diagnose::command::fit_all;
-use crate::diagnose::finding::Step;
+use crate::diagnose::result::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;

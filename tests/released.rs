@@ -8,7 +8,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::catalogue::entries::{entries, entry};
-use porthole::diagnose::dismissal::Dismissal;
+use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::diagnose::rules::RULES;
 use porthole::ingest::link_format::Payload;
 use porthole::link::contents::NAME;

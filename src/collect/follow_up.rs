@@ -9,8 +9,8 @@ use crate::base::kind::Kind;
 use crate::collect::query::{Containers, Detail, Namespaces, Query, Run, Subject, Target};
 use crate::collect::resources::{Resource, is_name, without_group};
 use crate::diagnose::command::Request;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Place, Step};
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::{Place, Step};
 
 /// The logs and descriptions that the incidents and unexplained errors suggest, most important first and without duplicates.
 /// `resources` are those that were listed.

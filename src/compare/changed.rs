@@ -9,7 +9,7 @@ use crate::base::span::{Seen, Span};
 use crate::compare::comparison::{Difference, Field, ObjectChange, Trend};
 use crate::compare::side::AnyObject;
 use crate::compare::words;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::model::change::{Change, node_changes, object_changes, pod_changes};
 use crate::model::cluster::Other;
 use crate::model::fields::is_name_of;

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
-use crate::diagnose::finding::{Evidence, Severity};
-use crate::diagnose::outcome::Outcome;
+use crate::diagnose::recovery::outcome::Outcome;
+use crate::diagnose::result::finding::{Evidence, Severity};
 use crate::model::object_ref::ObjectRef;
 use crate::text;
 

@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::base::span::{SourceId, Span};
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Evidence;
-use crate::diagnose::follow_up::{Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of};
-use crate::diagnose::outcome::Outcome;
-use crate::diagnose::read_back::is_read;
+use crate::diagnose::command::read_back::is_read;
+use crate::diagnose::recovery::follow_up::{
+    Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of,
+};
+use crate::diagnose::recovery::outcome::Outcome;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::Evidence;
 use crate::model::cluster::Cluster;
 use crate::model::failed_read::FailedRead;
 use crate::model::object_ref::ObjectRef;

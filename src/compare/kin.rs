@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::compare::comparison::SameCluster;
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::model::cluster::Cluster;
 use crate::report::Report;
 

@@ -10,7 +10,7 @@ use crate::compare::comparison::Chapter;
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
 use crate::compare::side::{AnyObject, FamilyKey, Side};
 use crate::compare::words;
-use crate::diagnose::finding::{Evidence, Severity};
+use crate::diagnose::result::finding::{Evidence, Severity};
 use crate::model::change::Change;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::replica_set;

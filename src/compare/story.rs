@@ -9,11 +9,11 @@ use crate::compare::comparison::{Chapter, Point, Trend};
 use crate::compare::side::Side;
 use crate::compare::troubles::Troubles;
 use crate::compare::words;
-use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::incident::Incident;
-use crate::diagnose::outcome::Outcome;
 use crate::diagnose::recovery::decision::decide_alone;
+use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::recovery::proof::NewerOutputs;
+use crate::diagnose::result::finding::{Evidence, Finding};
+use crate::diagnose::result::incident::Incident;
 
 /// How many objects the headline of a resolved incident names.
 const MAX_HEADLINE_OBJECTS: usize = 3;

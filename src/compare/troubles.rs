@@ -4,8 +4,8 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::compare::side::{AnyObject, Side};
 use crate::compare::words;
-use crate::diagnose::finding::{Evidence, Finding, Severity};
-use crate::diagnose::matcher::Matcher;
+use crate::diagnose::recovery::matcher::Matcher;
+use crate::diagnose::result::finding::{Evidence, Finding, Severity};
 use crate::model::object_ref::ObjectRef;
 use crate::report::BlockReport;
 

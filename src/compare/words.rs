@@ -4,7 +4,7 @@ use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::compare::comparison::{ObjectChange, OnlyInOne};
 use crate::compare::side::AnyObject;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::model::change::Change;
 use crate::model::object_ref::ObjectRef;
 use crate::{phrase, text};

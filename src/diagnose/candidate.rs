@@ -1,16 +1,19 @@
 //! The type for a possible finding, which rules, catalogue entries and self-reported states all produce.
 
+pub mod depth;
 mod draft;
+pub mod hazard;
+pub mod phase;
 
 pub(crate) use self::draft::Draft;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::schema::{Site, Tag};
+use crate::diagnose::candidate::depth::Depth;
+use crate::diagnose::candidate::hazard::Hazard;
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::definition::Rule;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Confidence, Proof, Severity};
-use crate::diagnose::hazard::Hazard;
 use crate::diagnose::read::{Input, Message};
+use crate::diagnose::result::finding::{Confidence, Proof, Severity};
 use crate::diagnose::wording::Wording;
 use crate::model::cluster::Cluster;
 use crate::model::identity::whole_of;

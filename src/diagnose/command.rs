@@ -6,13 +6,16 @@
 mod access;
 mod argument;
 mod call;
+pub mod complete;
 mod dialect;
 mod distribution;
 mod effect;
 mod harm;
 pub(crate) mod patch;
+pub mod read_back;
 mod request;
 mod shell;
+pub mod shell_quote;
 
 use std::fmt;
 
@@ -23,7 +26,7 @@ pub(crate) use self::call::{Call, Program};
 pub(crate) use self::request::Request;
 use crate::base::command_line::CommandLine;
 use crate::base::i18n::Phrase;
-use crate::diagnose::finding::{Place, Step};
+use crate::diagnose::result::finding::{Place, Step};
 use crate::diagnose::wording::{Worded, Wording};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;

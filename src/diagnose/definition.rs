@@ -3,11 +3,11 @@
 use crate::base::i18n::Text;
 use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::candidate::Candidate;
+use crate::diagnose::candidate::depth::Depth;
+use crate::diagnose::candidate::phase::Phase;
 use crate::diagnose::command::Suggestion;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::diagnosis::Limit;
-use crate::diagnose::phase::Phase;
 use crate::diagnose::read::Input;
+use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::wording::Wording;
 
 /// A rule as its file defines it.
@@ -127,7 +127,7 @@ mod tests {
     use crate::catalogue::entries::{entries, entry};
     use crate::catalogue::schema::Tag;
     use crate::diagnose::RULES;
-    use crate::diagnose::depth::Depth;
+    use crate::diagnose::candidate::depth::Depth;
 
     #[test]
     fn declared_consequences_are_few_and_name_a_rule_or_an_entry() {

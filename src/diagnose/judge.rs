@@ -6,14 +6,14 @@ mod unproved;
 mod waits;
 
 use crate::catalogue::schema::Speaker;
-use crate::diagnose::diagnosis::Limit;
-use crate::diagnose::dismissal::Dismissal;
 use crate::diagnose::judge::all_clear::Doubt;
 use crate::diagnose::judge::errors::ErrorGroup;
 use crate::diagnose::merge::{is_possible_fault, shows_objects};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::Standing;
 use crate::diagnose::recovery::outdated::Outdated;
+use crate::diagnose::result::diagnosis::Limit;
+use crate::diagnose::result::dismissal::Dismissal;
 
 /// The results of the stages up to `rank`.
 pub(super) struct Ranked<'a, 'c> {

@@ -8,7 +8,10 @@ pub(super) mod changed;
 pub(super) mod check;
 pub(crate) mod decision;
 pub(crate) mod failure;
+pub mod follow_up;
 mod gate;
+pub mod matcher;
+pub mod outcome;
 pub(super) mod outdated;
 pub(crate) mod proof;
 mod restart;
@@ -22,10 +25,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::incident::Incident;
-use crate::diagnose::moments::KeyMoment;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::Finding;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::moments::KeyMoment;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::EarlierState;
 

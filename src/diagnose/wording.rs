@@ -1,5 +1,10 @@
 //! What a text will say: which template, with which values. Only `render` turns it into sentences.
 
+pub mod duration;
+pub mod entry_fix;
+pub mod entry_title;
+pub mod short_why;
+
 use std::borrow::Cow;
 
 use crate::base::i18n::{Phrase, Text};

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::finding::{Evidence, Step};
+use crate::diagnose::result::finding::{Evidence, Step};
 use crate::explain::article::Article;
 use crate::explain::inspection::Inspection;
 use crate::model::part::PartId;

@@ -18,7 +18,7 @@ use crate::base::i18n::Text;
 use crate::base::order::SharedSort;
 use crate::base::span::Seen;
 use crate::diagnose::facts::removals::flag_removed;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::{Flag, Opinion};

@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::diagnose::finding::{Finding, Severity, Step};
+use crate::diagnose::result::finding::{Finding, Severity, Step};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

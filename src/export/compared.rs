@@ -2,8 +2,8 @@
 
 use crate::base::i18n::{Lang, Phrase, Text};
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend};
-use crate::diagnose::finding::Evidence;
-use crate::diagnose::outcome::Outcome;
+use crate::diagnose::recovery::outcome::Outcome;
+use crate::diagnose::result::finding::Evidence;
 use crate::export::clean::printable;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS};
 use crate::export::document::{Block, Command, Quotation};

@@ -14,12 +14,12 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::diagnose::chain_steps;
-use crate::diagnose::diagnosis::{Diagnosis, Limit};
-use crate::diagnose::dismissal::Dismissed;
-use crate::diagnose::finding::{Evidence, Finding, Step};
-use crate::diagnose::incident::Incident;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
+use crate::diagnose::result::dismissal::Dismissed;
+use crate::diagnose::result::finding::{Evidence, Finding, Step};
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::result::verdict::Verdict;
+use crate::diagnose::views::chain_steps;
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, command};

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use crate::base::i18n::{Lang, Phrase, Text};
 use crate::base::span::Span;
-use crate::diagnose::finding::{Finding, Place, Step};
 use crate::diagnose::render::quote::shorten_quote;
-use crate::diagnose::search::Search;
+use crate::diagnose::result::finding::{Finding, Place, Step};
+use crate::diagnose::views::search::Search;
 use crate::export::clean::printable;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::document::{Block, Command, Quotation};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::span::Span;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::export::line::{Line, Quote};
 
 /// One line and the lines that replace it.

@@ -7,10 +7,10 @@ mod schema;
 
 use crate::base::i18n::Lang;
 use crate::base::span::Seen;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Evidence, Finding, Place, Step};
-use crate::diagnose::search::Search;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::{Evidence, Finding, Place, Step};
+use crate::diagnose::result::verdict::Verdict;
+use crate::diagnose::views::search::Search;
 use crate::export::counts::{NodeCounts, objects_by_kind, pods_by_status};
 use crate::export::diff::hunks;
 pub use crate::export::json::schema::Document;

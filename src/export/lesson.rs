@@ -1,7 +1,7 @@
 //! The guided lesson and the worksheet as blocks, for a terminal or a printer.
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::diagnose::finding::{Evidence, Place};
+use crate::diagnose::result::finding::{Evidence, Place};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::teach::lesson::{Question, Step};

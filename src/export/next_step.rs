@@ -9,13 +9,13 @@
 //! | All of these, and no cause | None |
 
 use crate::base::kind::Kind;
-use crate::diagnose::diagnosis::{Diagnosis, Limit};
-use crate::diagnose::finding::{Confidence, Finding, Step};
-use crate::diagnose::glance;
-use crate::diagnose::incident::Incident;
-use crate::diagnose::marks::Leads;
-use crate::diagnose::search::{Search, only_finds_name};
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
+use crate::diagnose::result::finding::{Confidence, Finding, Step};
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::result::marks::Leads;
+use crate::diagnose::result::verdict::Verdict;
+use crate::diagnose::views::glance;
+use crate::diagnose::views::search::{Search, only_finds_name};
 use crate::export::answer::{Answer, Subject};
 use crate::report::outputs::Outputs;
 

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use crate::base::span::Span;
 use crate::base::strings::MASK;
-use crate::diagnose::edit::Edit;
-use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::marks::Gist;
 use crate::diagnose::render::essentials::{MAX_PROOF_BYTES, shorten_proof};
 use crate::diagnose::render::quote::{shorten_quote, without_padding};
+use crate::diagnose::result::edit::Edit;
+use crate::diagnose::result::finding::{Evidence, Finding};
+use crate::diagnose::result::marks::Gist;
 use crate::export::short::ShortAnswer;
 
 const MAX_PROOFS: usize = 2;

@@ -1,11 +1,11 @@
 //! The short form of an incident as plain lines, for the incident channel.
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::diagnose::commands::CHANGES_MARK;
-use crate::diagnose::finding::{Finding, Place, Step, node_in_words};
+use crate::diagnose::command::complete::CHANGES_MARK;
 use crate::diagnose::recovery::PastIncident;
-use crate::diagnose::search::Search;
-use crate::diagnose::{alike, glance};
+use crate::diagnose::result::finding::{Finding, Place, Step, node_in_words};
+use crate::diagnose::views::search::Search;
+use crate::diagnose::views::{alike, glance};
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::line::Quote;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::diagnose::finding::Step;
+use crate::diagnose::result::finding::Step;
 use crate::export::composer::command;
 use crate::export::document::Block;
 use crate::whatif::failure::Failure;

@@ -1,8 +1,8 @@
 //! Labels and headings shared by the page and the terminal report.
 
 use crate::base::i18n::{Phrase, Text};
-use crate::diagnose::finding::{Confidence, Severity};
-pub use crate::diagnose::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
+use crate::diagnose::result::finding::{Confidence, Severity};
+pub use crate::diagnose::result::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
 use crate::{phrase, text};
 
 /// The word for a severity.

@@ -4,8 +4,8 @@ mod states;
 
 use std::sync::{Arc, OnceLock};
 
-use crate::diagnose::diagnosis::ByObject;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::result::diagnosis::ByObject;
+use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::states::{PodState, PodStates};
 use crate::layout::scene::{Caption, Health};
 use crate::model::cluster::Cluster;

@@ -1,6 +1,6 @@
 //! Builds the payload that reproduces a report when it is opened.
 
-use crate::diagnose::diagnosis::Limit;
+use crate::diagnose::result::diagnosis::Limit;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::draft::Draft;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::link::facts::field_type;
 use crate::link::quotes::Quote;
 use crate::link::redacted::commands::hosts_in;

@@ -3,7 +3,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;
-use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::excerpt::Moved;
 use crate::model::object_ref::ObjectRef;
 use crate::parse::correction::{CorrectedFields, Correction};

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::verdict::Verdict;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::contents::draft_of;

@@ -1,11 +1,11 @@
 //! What a reader learns from a report, as sentences without line numbers. Two reports with equal sentences give the same answer.
 
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Finding, Severity};
-use crate::diagnose::glance::{first_sign, next_steps};
-use crate::diagnose::incident::Incident;
-use crate::diagnose::moments;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::{Finding, Severity};
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::result::verdict::Verdict;
+use crate::diagnose::views::glance::{first_sign, next_steps};
+use crate::diagnose::views::moments;
 use crate::model::cluster::Cluster;
 use crate::model::graph::State;
 use crate::model::spec::Node;

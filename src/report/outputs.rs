@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::command_line::CommandLine;
 use crate::diagnose::command::Request;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Step;
-use crate::diagnose::glance::was_run_on_other_node;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::Step;
+use crate::diagnose::views::glance::was_run_on_other_node;
 use crate::parse::describe::reading::description_of;
 use crate::report::{ANSWER, BlockReport, SourceReport};
 

@@ -3,7 +3,7 @@
 //! The masks are applied to the input and not to the finished output, which wraps, shortens and escapes the text that it quotes.
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::result::dismissal::Dismissal;
 use crate::parse::correction::Correction;
 use crate::redact::masks::Masks;
 use crate::report::UNREAD_REST;

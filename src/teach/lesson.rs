@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::span::Span;
-use crate::diagnose::finding::{self, Evidence};
+use crate::diagnose::result::finding;
+use crate::diagnose::result::finding::Evidence;
 use crate::explain::journey::Journey;
 use crate::model::part::PartId;
 use crate::text;

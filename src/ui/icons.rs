@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::finding::Severity;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Glyph {

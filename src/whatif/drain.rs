@@ -10,7 +10,7 @@ mod simulation;
 mod timeline;
 
 use crate::diagnose::command::fit_all;
-use crate::diagnose::finding::Step;
+use crate::diagnose::result::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::whatif::Course;
 use crate::whatif::drain::plan::Plan;

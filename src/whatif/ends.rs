@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
-use crate::diagnose::finding::Step;
+use crate::diagnose::result::finding::Step;
 use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::left::{End, Left, names};

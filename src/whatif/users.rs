@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
-use crate::diagnose::hanging::of_stateful_set;
+use crate::diagnose::families::hanging::of_stateful_set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::graph::{Reference, Relation};

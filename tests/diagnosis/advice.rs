@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use porthole::diagnose::diagnosis::Diagnosis;
-use porthole::diagnose::finding::Step;
+use porthole::diagnose::result::diagnosis::Diagnosis;
+use porthole::diagnose::result::finding::Step;
 
 use crate::support::fixture::Case;
 use crate::support::read;

@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use porthole::diagnose::diagnosis::Diagnosis;
-use porthole::diagnose::read_back::is_read;
+use porthole::diagnose::command::read_back::is_read;
+use porthole::diagnose::result::diagnosis::Diagnosis;
 use porthole::session::Session;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use porthole::diagnose::finding::Severity;
+use porthole::diagnose::result::finding::Severity;
 use porthole::report::Report;
 use porthole::session::Session;
 

@@ -32,8 +32,8 @@ mod unread;
 mod witnesses;
 
 use porthole::base::kind::Kind;
-use porthole::diagnose::diagnosis::Diagnosis;
-use porthole::diagnose::verdict::Verdict;
+use porthole::diagnose::result::diagnosis::Diagnosis;
+use porthole::diagnose::result::verdict::Verdict;
 use porthole::session::Session;
 use proptest::prelude::*;
 use proptest::sample::select;

@@ -2,8 +2,8 @@
 
 use std::io::Read;
 
-use porthole::diagnose::diagnosis::Diagnosis;
-use porthole::diagnose::finding::Finding;
+use porthole::diagnose::result::diagnosis::Diagnosis;
+use porthole::diagnose::result::finding::Finding;
 use porthole::session::Session;
 
 fn recording(name: &str) -> String {

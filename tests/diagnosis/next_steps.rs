@@ -1,10 +1,10 @@
 //! Following the suggested commands: their output either settles the incident or widens the search.
 
 use porthole::base::i18n::Lang;
-use porthole::diagnose::diagnosis::Diagnosis;
-use porthole::diagnose::finding::Confidence;
-use porthole::diagnose::glance::next_steps;
-use porthole::diagnose::outcome::Outcome;
+use porthole::diagnose::recovery::outcome::Outcome;
+use porthole::diagnose::result::diagnosis::Diagnosis;
+use porthole::diagnose::result::finding::Confidence;
+use porthole::diagnose::views::glance::next_steps;
 use porthole::export::compose::compose;
 use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;

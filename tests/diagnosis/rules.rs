@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::support::fixture::{fixture, is_recording, record, verdict};
 use crate::support::parallel;
 use porthole::catalogue::entries::entry;
-use porthole::diagnose::finding::{Finding, Severity};
+use porthole::diagnose::result::finding::{Finding, Severity};
 use porthole::diagnose::rules::RULES;
 use porthole::session::Session;
 

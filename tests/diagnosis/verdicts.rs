@@ -1,7 +1,7 @@
 //! The verdict and the first line of the answer, for the small pastes in `tests/diagnosis/verdicts.txt`.
 
-use porthole::diagnose::diagnosis::Diagnosis;
-use porthole::diagnose::verdict::Verdict;
+use porthole::diagnose::result::diagnosis::Diagnosis;
+use porthole::diagnose::result::verdict::Verdict;
 use porthole::session::Session;
 
 use crate::support::fixture::Cases;

@@ -1,7 +1,7 @@
 //! What the application map shows, and how it is laid out. `map_rules.rs` has the rules that hold for every input.
 
 use porthole::Lang;
-use porthole::diagnose::diagnosis::Diagnosis;
+use porthole::diagnose::result::diagnosis::Diagnosis;
 use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::export::picture::poster::Poster;

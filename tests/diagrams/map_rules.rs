@@ -7,7 +7,7 @@ use super::drawn::invariants::check_diagram;
 
 use porthole::base::kind::Kind;
 use porthole::base::order::Map;
-use porthole::diagnose::finding::{Finding, Severity};
+use porthole::diagnose::result::finding::{Finding, Severity};
 use porthole::export::picture::chain::{Step, places};
 use porthole::export::picture::fates::Fates;
 use porthole::export::picture::simulated::simulated;

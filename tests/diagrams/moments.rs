@@ -7,7 +7,7 @@ use porthole::session::Session;
 
 use crate::support::fixture::Cases;
 use porthole::base::i18n::Phrase;
-use porthole::diagnose::moments::of_open;
+use porthole::diagnose::views::moments::of_open;
 use porthole::layout::timeline::strip::times;
 use porthole::report::Report;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use porthole::diagnose::verdict::Verdict;
+use porthole::diagnose::result::verdict::Verdict;
 use porthole::session::Session;
 
 /// Objects by resource, as the blocks count them.

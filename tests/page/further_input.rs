@@ -1,6 +1,6 @@
 //! What the worker takes a further input for.
 
-use porthole::diagnose::outcome::Outcome;
+use porthole::diagnose::recovery::outcome::Outcome;
 use porthole::ui::worker::further_input::{Examined, Screen};
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;

@@ -2,7 +2,7 @@
 
 use crate::support::share::{self, worker};
 use porthole::base::i18n::Lang;
-use porthole::diagnose::glance::{impact, next_steps};
+use porthole::diagnose::views::glance::{impact, next_steps};
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;

@@ -7,8 +7,8 @@ use crate::support::share;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
 
-use porthole::diagnose::dismissal::Dismissal;
-use porthole::diagnose::finding::Finding;
+use porthole::diagnose::result::dismissal::Dismissal;
+use porthole::diagnose::result::finding::Finding;
 use porthole::link::COMFORTABLE;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;

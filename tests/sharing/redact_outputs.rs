@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::support::share;
 use porthole::base::i18n::Lang;
 use porthole::base::kind::Kind;
-use porthole::diagnose::dismissal::Dismissal;
+use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::export::captions::caption_text;
 use porthole::export::compose::compose;
 use porthole::export::drawio::drawio;

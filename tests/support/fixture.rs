@@ -13,7 +13,7 @@
 use std::path::Path;
 
 use porthole::base::kind::Kind;
-use porthole::diagnose::finding::{Finding, Severity};
+use porthole::diagnose::result::finding::{Finding, Severity};
 
 const CASE_PREFIX: &str = "### ";
 const EXPECTATION_PREFIX: &str = "#= ";

@@ -14,7 +14,7 @@ pub mod wording;
 use std::fmt::Write as _;
 use std::path::Path;
 
-use porthole::diagnose::finding::Finding;
+use porthole::diagnose::result::finding::Finding;
 use porthole::report::Report;
 use porthole::session::Session;
 use proptest::test_runner::{Config, FileFailurePersistence};

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use porthole::diagnose::finding::{Finding, Severity};
+use porthole::diagnose::result::finding::{Finding, Severity};
 use porthole::report::Report;
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::exercise::{Exercise, Judgement};

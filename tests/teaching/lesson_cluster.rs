@@ -10,7 +10,7 @@ use porthole::report::Report;
 fn facts(inputs: &[(String, Vec<u8>)]) -> Vec<String> {
     let mut session = session(inputs);
     let report = session.analyze();
-    let proof = |it: &porthole::diagnose::finding::Finding| {
+    let proof = |it: &porthole::diagnose::result::finding::Finding| {
         let lines: BTreeSet<String> = it.evidence.iter().map(|it| session.line_text(it.span).2).collect();
         format!("{} {lines:?}", line(it))
     };

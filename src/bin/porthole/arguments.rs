@@ -151,7 +151,7 @@ fn unknown_option(name: &str, own: &[Flag]) -> Phrase {
 #[cfg(test)]
 mod tests {
     use porthole::base::i18n::Lang;
-    use porthole::diagnose::finding::Severity;
+    use porthole::diagnose::result::finding::Severity;
 
     use super::*;
     use crate::options::Format;

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use anstream::ColorChoice;
 use porthole::base::i18n::{Lang, Phrase};
-use porthole::diagnose::dismissal::Dismissal;
-use porthole::diagnose::finding::Severity;
+use porthole::diagnose::result::dismissal::Dismissal;
+use porthole::diagnose::result::finding::Severity;
 use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
 use porthole::phrase;

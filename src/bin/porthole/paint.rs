@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
-use porthole::diagnose::finding::Severity;
+use porthole::diagnose::result::finding::Severity;
 use porthole::export::text::{Piece, Tone};
 
 /// Joins pieces into one text with ANSI codes.

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use porthole::base::i18n::Phrase;
 use porthole::catalogue::entries::entry;
-use porthole::diagnose::finding::Severity;
+use porthole::diagnose::result::finding::Severity;
 use porthole::diagnose::rules::RULES;
 use porthole::export::clean::printable;
 use porthole::export::compose::assistant::{Source, assistant_text, size_with_paste};

@@ -4,11 +4,11 @@ use crate::catalogue::cause::{Cause, Causes};
 use crate::catalogue::causes::{of_rule, replacing};
 use crate::diagnose::advise::other_products;
 use crate::diagnose::advise::steps::{filled, lacks_name};
-use crate::diagnose::entry_title;
 use crate::diagnose::families::unknown_field::rejected;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::facts::{Facts, value_about};
 use crate::diagnose::texts::advise_causes as texts;
+use crate::diagnose::wording::entry_title;
 
 const MAX_CAUSES_IN_FIX: usize = 4;
 

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use crate::diagnose::advise::failing_path::FailingPath;
-use crate::diagnose::duration::duration;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_change as texts;
+use crate::diagnose::wording::duration::duration;
 use crate::model::quantity::milli;
 use crate::model::rollout::template::{Difference, Template};
 use crate::model::rollout::{Rollout, template_of};

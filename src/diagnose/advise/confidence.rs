@@ -3,7 +3,7 @@
 use crate::catalogue::chain::Fit;
 use crate::diagnose::advise::causes::alternatives;
 use crate::diagnose::prelude::*;
-use crate::diagnose::short_why::offers_guess;
+use crate::diagnose::wording::short_why::offers_guess;
 
 pub(super) fn limit(input: &Input<'_>, root: &mut Candidate) {
     if root.confidence == Confidence::Certain && root.is_alarm() {

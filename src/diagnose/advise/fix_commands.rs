@@ -5,8 +5,8 @@ use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::advise::owner::Owner;
 use crate::diagnose::advise::rollback::rollback;
 use crate::diagnose::candidate::FixCommands;
-use crate::diagnose::edit::patch::target;
 use crate::diagnose::prelude::*;
+use crate::diagnose::result::edit::patch::target;
 use crate::diagnose::texts::advise_fix_commands as texts;
 use crate::model::identity::whole_of;
 

@@ -1,6 +1,6 @@
 //! Decides whether dangerous advice is given. Every fix passes through here, and every command through `Suggestion::fitted`.
 
-use crate::diagnose::hazard::{Hazard, Needs};
+use crate::diagnose::candidate::hazard::{Hazard, Needs};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::advise_safety as texts;

@@ -1,11 +1,11 @@
 //! The builder of a candidate, which cannot be completed without a line that proves it.
 
 use crate::base::span::Span;
+use crate::diagnose::candidate::depth::Depth;
+use crate::diagnose::candidate::hazard::{Hazard, LastResort};
 use crate::diagnose::candidate::{Candidate, FailingCall, FixCommands};
 use crate::diagnose::command::{Command, Suggestion};
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Confidence, Proof, Severity};
-use crate::diagnose::hazard::{Hazard, LastResort};
+use crate::diagnose::result::finding::{Confidence, Proof, Severity};
 use crate::diagnose::wording::Wording;
 use crate::model::object_ref::ObjectRef;
 

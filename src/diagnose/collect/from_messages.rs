@@ -4,12 +4,13 @@ use crate::catalogue::chain::{Chain, Fit};
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Speaker};
+use crate::diagnose::RULES;
 use crate::diagnose::candidate::Reading;
 use crate::diagnose::collect::self_reported;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{RECENT_SECS, Standing, is_leftover_task};
 use crate::diagnose::read::{Input, Message, Record};
-use crate::diagnose::{RULES, entry_title};
+use crate::diagnose::wording::entry_title;
 use crate::model::statement::Carrier;
 
 /// A program that exits often logs a line or two about its shutdown.

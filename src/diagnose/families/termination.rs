@@ -2,9 +2,9 @@
 
 use crate::base::i18n::Text;
 use crate::base::strings::truncate;
-use crate::diagnose::entry_fix::fix;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_termination as texts;
+use crate::diagnose::wording::entry_fix::fix;
 use crate::model::log_fact::LogFact;
 use crate::model::pod::Container;
 

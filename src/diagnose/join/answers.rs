@@ -1,10 +1,10 @@
 //! Joins a cause found in the output of a suggested command, run on the suggested node, to the finding that suggested the command.
 
 use crate::diagnose::command::Request;
-use crate::diagnose::finding::Place;
 use crate::diagnose::join::Edge;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
+use crate::diagnose::result::finding::Place;
 use crate::diagnose::texts::join_answers as texts;
 use crate::model::identity::{Basis, is_same_host, node_of_host};
 use crate::model::object_ref::NODE;

@@ -3,9 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::diagnose::candidate::phase;
 use crate::diagnose::families::providers::gives_reason;
 use crate::diagnose::join::{Edge, strength};
-use crate::diagnose::phase;
 use crate::diagnose::prelude::*;
 use crate::model::component::Role;
 use crate::model::health::Health;

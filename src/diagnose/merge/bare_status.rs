@@ -1,7 +1,7 @@
 //! The kubelet reports a failure twice: once with its reason, and once as a bare status such as `Error: InvalidImageName`.
 
 use crate::diagnose::candidate::Candidate;
-use crate::diagnose::depth::Depth;
+use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::read::Input;
 use crate::model::query::pods::pod_reason;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Site;
 use crate::diagnose::candidate::Candidate;
-use crate::diagnose::depth::Depth;
+use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::merge::duplicates::{Objects, absorb};
 use crate::diagnose::read::{Input, Message};
 

@@ -3,8 +3,8 @@
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::join::paste::MAX_INCIDENTS;
-use crate::diagnose::namespace_filter::is_of_platform;
 use crate::diagnose::prelude::*;
+use crate::diagnose::views::namespace_filter::is_of_platform;
 use crate::model::cluster::MessageClass;
 use crate::model::identity::{is_same_host, whole_of};
 use crate::model::statement::Carrier;

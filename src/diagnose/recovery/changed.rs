@@ -3,11 +3,11 @@
 
 use crate::base::command_line::CommandLine;
 use crate::base::span::Span;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Step;
-use crate::diagnose::fix::Fix;
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::restart::{is_change, is_restart};
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::Step;
+use crate::diagnose::result::fix::Fix;
 use crate::diagnose::texts::recovery_story as texts;
 use crate::model::identity::WorkloadId;
 use crate::model::provenance::Origin;

@@ -1,13 +1,13 @@
 //! The commands that would show an incident's repair. They name workloads, because a repair replaces pods.
 
 use crate::base::strings::MASK;
-use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::wiring::{can_be_described, list};
-use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{Failure, Needs, failures_of, writer_of};
 use crate::diagnose::recovery::gate::needs_work;
 use crate::diagnose::recovery::proof::NewerOutputs;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::{Finding, Step};
 use crate::diagnose::texts::recovery_check as texts;
 use crate::model::identity::whole_of;
 use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};

@@ -2,12 +2,12 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::outcome::Outcome;
 use crate::diagnose::recovery::State;
 use crate::diagnose::recovery::failure::{Failure, Needs};
 use crate::diagnose::recovery::gate::objection;
+use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
+use crate::diagnose::result::finding::Finding;
 use crate::model::object_ref::ObjectRef;
 
 pub(super) type Tested<'a> = (Failure<'a>, TestResult);

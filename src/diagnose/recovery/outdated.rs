@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use crate::base::span::Span;
 use crate::diagnose::families::reported::is_reported;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::matcher::Matcher;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::recovery::EarlierIncident;
+use crate::diagnose::recovery::matcher::Matcher;
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::recovery::review::{Present, Reviewed};
+use crate::diagnose::result::finding::Finding;
 use crate::model::health::Health;
 use crate::model::identity::{WorkloadId, backends};
 

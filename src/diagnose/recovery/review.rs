@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::span::Span;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::matcher::Matcher;
-use crate::diagnose::outcome::Outcome;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::diagnose::recovery::check::{Check, check};
 use crate::diagnose::recovery::decision::{Signs, Tested, decide, result, test};
 use crate::diagnose::recovery::failure::{Failure, Needs, failures_of};
+use crate::diagnose::recovery::matcher::Matcher;
+use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::recovery::{EarlierIncident, State};
+use crate::diagnose::result::finding::Finding;
 use crate::model::health::Health;
 use crate::model::identity::WorkloadId;
 use crate::model::statement::Carrier;

@@ -4,21 +4,21 @@ use std::collections::BTreeMap;
 
 use crate::base::i18n::Phrase;
 use crate::base::time::age;
-use crate::diagnose::diagnosis::{Diagnosis, Limit};
-use crate::diagnose::dismissal::{Dismissal, Dismissed};
-use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::glance;
 use crate::diagnose::judge::all_clear::Doubted;
-use crate::diagnose::marks::Marks;
-use crate::diagnose::moments;
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::check::Check;
 use crate::diagnose::recovery::decision::Tested;
 use crate::diagnose::recovery::proof::TestResult;
 use crate::diagnose::recovery::review::Reviewed;
 use crate::diagnose::recovery::{NOTE_ID, PastIncident, State};
+use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
+use crate::diagnose::result::dismissal::{Dismissal, Dismissed};
+use crate::diagnose::result::finding::{Evidence, Finding};
+use crate::diagnose::result::marks::Marks;
+use crate::diagnose::result::verdict::Verdict;
 use crate::diagnose::texts::recovery_story as texts;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::views::glance;
+use crate::diagnose::views::moments;
 use crate::model::identity::{WorkloadId, runs_pods};
 
 /// An incident can cover thousands of workloads.

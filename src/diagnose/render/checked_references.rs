@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::{command, namespace_flag};
-use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::families::wiring::{described, manifests};
+use crate::diagnose::result::diagnosis::Gap;
 use crate::model::cluster::{Cluster, is_bare_value};
 use crate::model::graph::{Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;

@@ -3,12 +3,12 @@
 use crate::catalogue::PEOPLE;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::ask_speaker;
-use crate::diagnose::diagnosis::Resolved;
-use crate::diagnose::finding::Evidence;
 use crate::diagnose::judge::errors::ErrorGroup;
 use crate::diagnose::read::standing::Standing;
 use crate::diagnose::render::reasoning::why_resolved;
-use crate::diagnose::unexplained::Unexplained;
+use crate::diagnose::result::diagnosis::Resolved;
+use crate::diagnose::result::finding::Evidence;
+use crate::diagnose::result::unexplained::Unexplained;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::statement::Carrier;

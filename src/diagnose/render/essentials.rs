@@ -5,19 +5,19 @@ use std::ops::Range;
 
 use crate::base::span::Span;
 use crate::catalogue::fixed_words;
-use crate::diagnose::chain_steps::is_same_line;
 use crate::diagnose::families::container_start::start_error;
 use crate::diagnose::families::image_pull::named_registry;
 use crate::diagnose::families::last_run::merely_finishes;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::marks::{Essentials, Gist, Leads, StartStep, Trouble};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::render::brief::brief;
 use crate::diagnose::render::owners::Owners;
 use crate::diagnose::render::quote::shorten_quote;
-use crate::diagnose::short_why::short_why;
+use crate::diagnose::result::finding::Finding;
+use crate::diagnose::result::marks::{Essentials, Gist, Leads, StartStep, Trouble};
 use crate::diagnose::texts::render_essentials as texts;
+use crate::diagnose::views::chain_steps::is_same_line;
+use crate::diagnose::wording::short_why::short_why;
 use crate::model::identity::WorkloadId;
 use crate::model::query::pods::{pod_line, pod_reason};
 

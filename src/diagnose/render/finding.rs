@@ -2,12 +2,12 @@
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::candidate::Candidate;
+use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::command::Suggestion;
 use crate::diagnose::definition::Rule;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::{Confidence, Finding, Step};
 use crate::diagnose::read::Input;
 use crate::diagnose::render::title::trim_end;
+use crate::diagnose::result::finding::{Confidence, Finding, Step};
 use crate::diagnose::wording::Wording;
 use crate::model::cluster::Cluster;
 

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::diagnose::finding::Finding;
 use crate::diagnose::rank::{Loss, Rank};
 use crate::diagnose::read::standing::Resolution;
 use crate::diagnose::render::Reasoned;
+use crate::diagnose::result::finding::Finding;
 use crate::diagnose::trace::Decision;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;

@@ -3,11 +3,11 @@
 use crate::base::i18n::Text;
 use crate::base::time::{Clock, Stamp};
 use crate::catalogue::probe::Probe;
-use crate::diagnose::moments::{KeyMoment, STILL_FAILING, Stage, When};
-use crate::diagnose::phase::of_message;
+use crate::diagnose::candidate::phase::of_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::outage_of;
 use crate::diagnose::read::{Message, Record};
+use crate::diagnose::views::moments::{KeyMoment, STILL_FAILING, Stage, When};
 use crate::model::event::Event;
 use crate::model::identity::whole_of;
 use crate::model::quantity::milli;

@@ -3,9 +3,9 @@
 use crate::base::i18n::{Phrase, fill};
 use crate::base::placeholders::as_rendered;
 use crate::catalogue::entry::{fill_slots, remove_spaces_in_chinese};
-use crate::diagnose::commands::quote_in;
-use crate::diagnose::fix::Fix;
+use crate::diagnose::command::complete::quote_in;
 use crate::diagnose::render::title::with_subject;
+use crate::diagnose::result::fix::Fix;
 use crate::diagnose::wording::{Joint, Noun, Values, Wording};
 use crate::model::object_ref::{NAME, NODE, POD};
 use crate::phrase;

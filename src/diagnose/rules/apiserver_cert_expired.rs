@@ -3,10 +3,10 @@
 
 use crate::base::time::Stamp;
 use crate::catalogue::validity::Validity;
-use crate::diagnose::commands::is_managed_host;
+use crate::diagnose::command::complete::is_managed_host;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::node_trouble::{lost_together, ready_changed};
-use crate::diagnose::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_cert_expired as texts;
 use crate::model::cluster::MessageClass;

@@ -1,6 +1,6 @@
 //! The API server's certificate does not include the address that kubectl uses.
 
-use crate::diagnose::kubectl_errors;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_cert_san_missing as texts;
 use crate::model::cluster::MessageClass;

@@ -1,6 +1,6 @@
 //! kubectl uses HTTPS, but the server answers in plain HTTP.
 
-use crate::diagnose::kubectl_errors;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_not_tls as texts;
 use crate::model::cluster::MessageClass;

@@ -1,8 +1,8 @@
 //! etcd does not answer the API server in time.
 
 use crate::catalogue::said::Said;
+use crate::diagnose::families::kubectl_errors::has_signal;
 use crate::diagnose::families::log_findings;
-use crate::diagnose::kubectl_errors::has_signal;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_request_timeout_etcd as texts;
 use crate::model::cluster::{KubectlMessage, MessageClass};

@@ -1,7 +1,7 @@
 //! An aggregated API is not available.
 
 use crate::base::span::Span;
-use crate::diagnose::kubectl_errors;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiservice_unavailable as texts;
 use crate::model::cluster::MessageClass;

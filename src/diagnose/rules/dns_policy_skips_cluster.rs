@@ -3,10 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnose::edit::patch::target;
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described};
 use crate::diagnose::prelude::*;
+use crate::diagnose::result::edit::patch::target;
 use crate::diagnose::texts::rules_dns_policy_skips_cluster as texts;
 use crate::model::log_fact::LogFact;
 

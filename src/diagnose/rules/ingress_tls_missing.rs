@@ -1,8 +1,8 @@
 //! An Ingress names a Secret for TLS that does not exist.
 
 use crate::base::span::Span;
+use crate::diagnose::command::shell_quote::quote_value;
 use crate::diagnose::prelude::*;
-use crate::diagnose::shell_quote::quote_value;
 use crate::diagnose::texts::rules_ingress_tls_missing as texts;
 
 pub(super) const RULE: Rule = Rule {

@@ -2,10 +2,10 @@
 
 use crate::base::span::Seen;
 use crate::diagnose::candidate::FailingCall;
-use crate::diagnose::duration::duration;
 use crate::diagnose::families::init_wait::{awaited_service, init_progress, running_init_container};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_init_blocking as texts;
+use crate::diagnose::wording::duration::duration;
 use crate::model::pod::Container;
 use crate::model::query::workload::{Group, any_status, groups_by};
 

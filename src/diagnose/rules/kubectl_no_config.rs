@@ -2,9 +2,9 @@
 
 use crate::catalogue::stated::states;
 use crate::diagnose::command::FilePath;
-use crate::diagnose::kubectl_errors;
+use crate::diagnose::command::shell_quote::quote_path;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
-use crate::diagnose::shell_quote::quote_path;
 use crate::diagnose::texts::rules_kubectl_no_config as texts;
 use crate::model::cluster::MessageClass;
 

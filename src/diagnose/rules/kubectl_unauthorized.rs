@@ -2,7 +2,7 @@
 
 use crate::catalogue::server_answer::Request;
 use crate::catalogue::stated::{slot, states};
-use crate::diagnose::kubectl_errors;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubectl_unauthorized as texts;
 use crate::model::cluster::MessageClass;

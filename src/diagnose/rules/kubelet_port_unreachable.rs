@@ -4,7 +4,7 @@ use crate::catalogue::connection::Failure;
 use crate::catalogue::server_answer::is_answer;
 use crate::catalogue::stated::states;
 use crate::catalogue::target::{KUBELET_PORT, kubelet_in};
-use crate::diagnose::kubectl_errors;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubelet_port_unreachable as texts;
 use crate::model::cluster::MessageClass;

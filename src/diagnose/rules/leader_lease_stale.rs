@@ -2,9 +2,9 @@
 
 use crate::base::span::Span;
 use crate::base::time::Stamp;
-use crate::diagnose::duration::duration;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_lease_stale as texts;
+use crate::diagnose::wording::duration::duration;
 use crate::model::identity::runs_pods;
 
 pub(super) const RULE: Rule = Rule {

@@ -134,7 +134,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
         Some(budget) => say!(why_after_each, budget),
         None => say!(why_application_may),
     };
-    let mut evidence = crate::diagnose::finding::Proof::new(failure.span, say!(note_probe_failure))
+    let mut evidence = crate::diagnose::result::finding::Proof::new(failure.span, say!(note_probe_failure))
         .and(kill.span, say!(note_kubelet_kills))
         .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count));
     if let Some(shown) = pod.containers.iter().find_map(|it| it.probes.get(probe(input, pod))) {

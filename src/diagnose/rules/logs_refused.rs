@@ -1,7 +1,7 @@
 //! A dump has an error in place of the log of a container that runs. The error describes the moment of the dump, not the application.
 
-use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::prelude::*;
+use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::texts::rules_logs_refused as texts;
 use crate::model::log_fact::LogFact;
 

@@ -1,6 +1,6 @@
 //! A node has no pod CIDR, and the network plugin needs one.
 
-use crate::diagnose::kubectl_errors::control_plane;
+use crate::diagnose::families::kubectl_errors::control_plane;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_pod_cidr_missing as texts;
 use crate::model::node::Node;

@@ -1,7 +1,7 @@
 //! Pods stay Terminating because their node does not report.
 
+use crate::diagnose::families::hanging::of_stateful_set;
 use crate::diagnose::families::node_trouble::out_of_service;
-use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_terminating_node_lost as texts;
 use crate::model::node_trouble::is_silent;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use crate::base::span::Span;
-use crate::diagnose::duration::duration;
-use crate::diagnose::hanging::{leaving, since, together};
+use crate::diagnose::families::hanging::{leaving, since, together};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_terminating_stuck as texts;
+use crate::diagnose::wording::duration::duration;
 use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule = Rule {

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::diagnose::families::hanging::of_stateful_set;
 use crate::diagnose::families::log_findings::worst_line;
-use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::calls;

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use crate::diagnose::command::patch::{Patch, Value};
-use crate::diagnose::edit::patch::target;
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described};
 use crate::diagnose::prelude::*;
+use crate::diagnose::result::edit::patch::target;
 use crate::diagnose::texts::rules_service_link_variable as texts;
 use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;

@@ -1,6 +1,6 @@
 //! kubectl does not trust the CA that signed the certificate of the API server.
 
-use crate::diagnose::kubectl_errors;
+use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_unknown_authority as texts;
 use crate::model::cluster::MessageClass;

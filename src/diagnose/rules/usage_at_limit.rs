@@ -1,8 +1,8 @@
 //! `kubectl top` shows a node or a pod at the limit of its CPU or memory.
 
 use crate::base::span::Span;
-use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::prelude::*;
+use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::texts::rules_usage_at_limit as texts;
 use crate::model::node::Node;
 use crate::model::quantity::milli;

@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::explain::explanation::FlagNote;
 use crate::explain::flags::command::{Command, Given};
 use crate::explain::flags::{find, in_file, noted, risks_first};

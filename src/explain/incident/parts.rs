@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::result::finding::{Finding, Severity};
 use crate::explain::incident::{Form, Group, Item, State};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;

@@ -1,7 +1,7 @@
 //! The stages of a pod's startup.
 
-use crate::diagnose::finding::Finding;
-use crate::diagnose::marks::StartStep;
+use crate::diagnose::result::finding::Finding;
+use crate::diagnose::result::marks::StartStep;
 use crate::model::object_ref::ObjectRef;
 
 /// Ordered as the stages happen.

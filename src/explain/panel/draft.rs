@@ -6,7 +6,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::command::fit_all;
-use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
+use crate::diagnose::result::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_about};
 use crate::explain::explanation::{Explanation, FlagNote};
 use crate::explain::inspection::{FactSection, Inspection, Tone};

@@ -3,7 +3,7 @@
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::command::command;
-use crate::diagnose::pod_placement::place_pods;
+use crate::diagnose::families::pod_placement::place_pods;
 use crate::explain::articles::article_for;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;

@@ -3,10 +3,10 @@
 use crate::base::i18n::{Lang, Phrase, Text};
 use crate::base::order::SharedSort;
 use crate::base::span::Span;
-use crate::diagnose::chain_steps;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::glance::is_proved;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::chain_steps;
+use crate::diagnose::views::glance::is_proved;
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::composer::Composer;

@@ -1,7 +1,7 @@
 //! The background of a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
 use crate::base::i18n::{Lang, Phrase, Text};
-use crate::diagnose::diagnosis::Resolved;
+use crate::diagnose::result::diagnosis::Resolved;
 use crate::export::compose::MAX_LISTED;
 use crate::export::composer::Composer;
 use crate::export::document::Block;

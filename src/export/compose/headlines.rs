@@ -1,7 +1,7 @@
 //! The answer in as few lines as possible: for `--quiet`, and for the end of a report that is longer than a screen.
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::finding::Severity;
 use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::MAX_PROSE_CHARS;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::search::Search;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::verdict::Verdict;
+use crate::diagnose::views::search::Search;
 use crate::export::composer::Composer;
 use crate::export::next_step::{Case, NextStep};
 use crate::export::words;

@@ -1,6 +1,6 @@
 //! The check of a repair, and the story of an incident that is no longer open, as blocks.
 
-use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::result::finding::{Finding, Step};
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::past_incident::sections;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use crate::base::span::Span;
-use crate::diagnose::alike::Group;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::fix::FixLine;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::fix::FixLine;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::alike::Group;
 use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::{Lang, Phrase};
 use crate::base::order::SharedSort;
-use crate::diagnose::alike;
-use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::log_findings::NO_LOG;
-use crate::diagnose::incident::Incident;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::result::verdict::Verdict;
+use crate::diagnose::views::alike;
 use crate::export::answer::{self, Subject};
 use crate::export::compose::background::Answer;
 use crate::export::compose::compose;

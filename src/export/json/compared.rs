@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::base::i18n::Lang;
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend};
-use crate::diagnose::outcome::Outcome;
+use crate::diagnose::recovery::outcome::Outcome;
 use crate::export::json::{evidence, object};
 use crate::export::line::Quote;
 use crate::export::words::severity_id;

@@ -3,8 +3,8 @@
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
-use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::recovery::State;
+use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::export::picture::fates::Fates;
 use crate::export::picture::mark::Mark;
 use crate::layout::scene::{Format, Health, Part, Shape};

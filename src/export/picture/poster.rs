@@ -1,9 +1,9 @@
 //! A diagram that can be read without the page: with a title, the verdict, numbered steps and a legend.
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::diagnose::chain_steps::effect_groups;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::Severity;
+use crate::diagnose::views::chain_steps::effect_groups;
 use crate::export::captions::caption_text;
 use crate::export::clean::printable;
 use crate::export::drawio::drawio;

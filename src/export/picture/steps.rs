@@ -1,9 +1,9 @@
 //! The numbered steps of an incident, for the page and for exports.
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::diagnose::alike::other_roots;
-use crate::diagnose::chain_steps::effect_groups;
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::views::alike::other_roots;
+use crate::diagnose::views::chain_steps::effect_groups;
 use crate::export::captions::caption_text;
 use crate::export::mermaid::mermaid;
 use crate::export::picture::chain::{MAX_TRIED, Step, number, places};

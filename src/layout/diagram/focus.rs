@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::diagnose::alike;
-use crate::diagnose::diagnosis::Limit;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::diagnosis::Limit;
+use crate::diagnose::result::finding::Finding;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::alike;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::{DiagramRequest, faults_only, level};
 use crate::layout::site::{Site, Whereabouts, whereabouts};

@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::application::Reason;

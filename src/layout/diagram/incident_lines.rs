@@ -3,7 +3,7 @@
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::nodes::kubelet_id;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;

@@ -6,7 +6,7 @@ use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::order::SharedSort;
 use crate::base::time::duration::human_duration;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::{Ranked, node_health, pod_health};
 use crate::layout::scene::Health;
 use crate::layout::table::Column;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, node_health, object_health, pod_health};
 use crate::layout::measure::mono_ems;

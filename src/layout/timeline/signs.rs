@@ -4,9 +4,9 @@
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
 use crate::base::time::Stamp;
-use crate::diagnose::finding::Severity;
-use crate::diagnose::glance::incident_age;
-use crate::diagnose::moments::can_be_first;
+use crate::diagnose::result::finding::Severity;
+use crate::diagnose::views::glance::incident_age;
+use crate::diagnose::views::moments::can_be_first;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::geometry::Rect;

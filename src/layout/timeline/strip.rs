@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::time::Stamp;
-use crate::diagnose::moments::{KeyMoment, When};
+use crate::diagnose::views::moments::{KeyMoment, When};
 use crate::explain::words::ago;
 use crate::phrase;
 

@@ -1,6 +1,6 @@
 //! The ports of a Service, from any output format.
 
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::finding::Severity;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::scene::{Caption, Health};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::link::contents::draft_of;
 use crate::link::draft::Draft;
 use crate::link::excerpt::plain::has_detailed_pods;

@@ -2,10 +2,10 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Confidence, Finding, Severity};
-use crate::diagnose::incident::Incident;
-use crate::diagnose::{chain_steps, glance};
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::{Confidence, Finding, Severity};
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::{chain_steps, glance};
 use crate::link::reduce::quotes::proof_spans;
 use crate::link::story;
 use crate::model::identity::WorkloadId;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::link::reduce::answer::Shared;
 use crate::link::reduce::incidents::{Group, group};
 use crate::link::reduce::outline::{Block, Item, Outline};

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use crate::base::span::Span;
 use crate::base::strings::template_of;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::link::draft::{Draft, Place};
 use crate::link::excerpt::kept::counted_lines;
 use crate::link::quotes::{Found, Occurrence, QuoteKind};

@@ -6,7 +6,7 @@ use crate::base::order::SharedSort;
 use crate::catalogue::entries::{entries, entry};
 use crate::catalogue::entry::Entry;
 use crate::catalogue::schema::Role;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rules::RULES;
 use crate::ingest::link_format::fnv_1a;
 use crate::phrase;

@@ -4,8 +4,8 @@ use crate::base::failure::may_be_error;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::catalogue::entries::entry;
-use crate::diagnose::depth::Depth;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::candidate::depth::Depth;
+use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rule_with_id;
 use crate::phrase;
 

@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::span::{Seen, Span};
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::model::cluster::Cluster;
 use crate::report::Report;
 

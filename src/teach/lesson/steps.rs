@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
-use crate::diagnose::finding;
+use crate::diagnose::result::finding;
 use crate::explain::article::Article;
 use crate::explain::articles::article_for;
 use crate::explain::explanation::Explanation;

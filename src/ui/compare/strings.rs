@@ -2,7 +2,7 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::compare::comparison::{Chapter, KnownBy};
-use crate::diagnose::outcome::Outcome;
+use crate::diagnose::recovery::outcome::Outcome;
 use crate::{phrase, text};
 
 pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
@@ -71,8 +71,8 @@ mod tests {
     use super::tally;
     use crate::base::i18n::Phrase;
     use crate::compare::comparison::{Chapter, Trend};
-    use crate::diagnose::finding::Severity;
-    use crate::diagnose::outcome::Outcome;
+    use crate::diagnose::recovery::outcome::Outcome;
+    use crate::diagnose::result::finding::Severity;
 
     fn chapter(fate: Outcome) -> Chapter {
         Chapter { fate, trend: Trend::Neutral, severity: Severity::Warning, headline: Phrase::default(), points: Vec::new() }

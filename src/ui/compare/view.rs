@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend};
-use crate::diagnose::finding::Evidence;
-use crate::diagnose::outcome::Outcome;
+use crate::diagnose::recovery::outcome::Outcome;
+use crate::diagnose::result::finding::Evidence;
 use crate::model::object_ref::ObjectRef;
 use crate::ui::compare::strings;
 use crate::ui::context::App;

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::finding::{Confidence, Evidence, Finding};
-use crate::diagnose::fix::FixLine;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::finding::{Confidence, Evidence, Finding};
+use crate::diagnose::result::fix::FixLine;
+use crate::diagnose::result::incident::Incident;
 use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::diagnosis::Resolved;
+use crate::diagnose::result::diagnosis::Resolved;
 use crate::export::words;
 use crate::report::SourceReport;
 use crate::ui::context::App;

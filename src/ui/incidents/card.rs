@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::diagnose::finding::Step;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::finding::Step;
+use crate::diagnose::result::incident::Incident;
 use crate::ui::context::App;
 use crate::ui::incidents::dismissal::dismiss;
 use crate::ui::incidents::impact::{Rows, impact};

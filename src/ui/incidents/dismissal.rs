@@ -3,8 +3,8 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::diagnose::dismissal::Dismissal;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::dismissal::Dismissal;
+use crate::diagnose::result::finding::Finding;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::dismissal_strings;

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::dismissal::dismiss;

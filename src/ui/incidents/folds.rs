@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::export::words;
 use crate::report::SourceReport;
 use crate::ui::context::App;

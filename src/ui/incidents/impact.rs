@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::base::i18n::{Phrase, Text};
-use crate::diagnose::glance;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::glance;
 use crate::ui::context::App;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::widgets::prose::prose;

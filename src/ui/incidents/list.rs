@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::diagnose::alike::{self, Row};
-use crate::diagnose::incident::Incident;
-use crate::diagnose::namespace_filter::hidden_count;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::alike;
+use crate::diagnose::views::alike::Row;
+use crate::diagnose::views::namespace_filter::hidden_count;
 use crate::ui::context::App;
 use crate::ui::ids::ANSWER;
 use crate::ui::incidents::{headline_strings, strings as incidents};

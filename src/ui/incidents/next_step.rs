@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::finding::Step;
+use crate::diagnose::result::finding::Step;
 use crate::export::next_step::NextStep;
 use crate::export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT, REPEAT_COMMAND};
 use crate::text;

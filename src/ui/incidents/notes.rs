@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Finding;
-use crate::diagnose::unexplained::Unexplained;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::Finding;
+use crate::diagnose::result::unexplained::Unexplained;
 use crate::ui::context::App;
 use crate::ui::incidents::finding_note::finding_note;
 use crate::ui::incidents::{strings as incidents, verdict_strings};

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::explain::overview::Fact;
 use crate::text;
 use crate::ui::context::App;

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::recovery::{PastIncident, State};
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::export::next_step::NextStep;
 use crate::export::past_incident::{Section, sections};
 use crate::export::words::EARLIER;

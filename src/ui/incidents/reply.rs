@@ -5,8 +5,8 @@ use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::diagnose::finding::Step;
-use crate::diagnose::read_back::is_read;
+use crate::diagnose::command::read_back::is_read;
+use crate::diagnose::result::finding::Step;
 use crate::text;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};

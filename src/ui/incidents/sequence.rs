@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::incident::Incident;
 use crate::explain::words::ago;
 use crate::text;
 use crate::ui::context::App;

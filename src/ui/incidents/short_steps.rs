@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::base::order::SharedSort;
-use crate::diagnose::finding::Confidence;
-use crate::diagnose::incident::{Effect, Incident};
+use crate::diagnose::result::finding::Confidence;
+use crate::diagnose::result::incident::{Effect, Incident};
 use crate::export::short::{ShortAnswer, is_inferred};
 use crate::export::words::confidence;
 use crate::text;

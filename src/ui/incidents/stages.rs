@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::explain::incident::selection::groups_about;
 use crate::explain::incident::{Form, Group, Item, State};
 use crate::explain::inspection::Inspection;

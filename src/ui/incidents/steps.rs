@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::chain_steps;
-use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::finding::{Evidence, Finding};
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::views::chain_steps;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
 use crate::ui::logs::view::open_log;

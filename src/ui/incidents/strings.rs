@@ -1,7 +1,7 @@
 //! User-facing text of the left column: incidents, notes and gaps.
 
 use crate::base::i18n::{Phrase, Text};
-use crate::diagnose::finding::{Confidence, Severity};
+use crate::diagnose::result::finding::{Confidence, Severity};
 use crate::export::words;
 use crate::{phrase, text};
 
@@ -63,7 +63,7 @@ pub fn more_notes(count: usize) -> Phrase {
 
 /// `on node-1`.
 pub fn on_node(node: &str) -> Phrase {
-    phrase!("on {node}", "在 {node} 上", node = crate::diagnose::finding::node_in_words(node))
+    phrase!("on {node}", "在 {node} 上", node = crate::diagnose::result::finding::node_in_words(node))
 }
 
 /// `3 lines were not recognised`.

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::follow_up::{Answer, Round};
-use crate::diagnose::outcome::Outcome;
+use crate::diagnose::recovery::follow_up::{Answer, Round};
+use crate::diagnose::recovery::outcome::Outcome;
 use crate::export::words::ALREADY_CHECKED;
 use crate::report::excerpt::typed_command;
 use crate::ui::context::App;

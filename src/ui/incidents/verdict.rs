@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::incident::Incident;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::result::verdict::Verdict;
 use crate::export::answer::{Answer, Subject};
 use crate::export::short::confidence_label;
 use crate::export::wrap::columns;

@@ -5,7 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::explain::connection::{Check, Connection};
 use crate::explain::inspection::{Inspection, Tone};
 use crate::ui::context::App;

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::span::Span;
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::incident::Incident;
 use crate::explain::inspection::{EventRow, Excerpt, Tone};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;

@@ -4,7 +4,8 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::finding::{self, Place};
+use crate::diagnose::result::finding;
+use crate::diagnose::result::finding::Place;
 use crate::explain::reference::entry::entry;
 use crate::export::picture::changes::Marks;
 use crate::layout::scene::Part;

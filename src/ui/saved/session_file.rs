@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use crate::base::time::Stamp;
-use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::cover::Cover;
 use crate::model::part::PartId;
 use crate::parse::correction::{CorrectedFields, Correction};

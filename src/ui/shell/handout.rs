@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::diagnose::incident::Incident;
+use crate::diagnose::result::incident::Incident;
 use crate::export::picture::chain::places;
 use crate::export::words;
 use crate::layout::geometry::Point;

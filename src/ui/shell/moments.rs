@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::moments::{KeyMoment, Stage};
+use crate::diagnose::views::moments::{KeyMoment, Stage};
 use crate::layout::timeline::strip::times;
 use crate::text;
 use crate::ui::context::App;

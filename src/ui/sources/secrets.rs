@@ -1,6 +1,6 @@
 //! The notice that the input contains secrets: how many of each kind, and where.
 
-use crate::diagnose::diagnosis::Limit;
+use crate::diagnose::result::diagnosis::Limit;
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;

@@ -1,10 +1,10 @@
 //! The headline, the open incident and the next commands.
 
 use crate::base::i18n::{Phrase, Text};
-use crate::diagnose::finding::{Severity, Step};
-use crate::diagnose::incident::Incident;
-use crate::diagnose::namespace_filter::none_in;
-use crate::diagnose::verdict::Verdict;
+use crate::diagnose::result::finding::{Severity, Step};
+use crate::diagnose::result::incident::Incident;
+use crate::diagnose::result::verdict::Verdict;
+use crate::diagnose::views::namespace_filter::none_in;
 use crate::export::next_step::{Case, NextStep};
 use crate::report::outputs::Outputs;
 use crate::ui::state::AppState;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::notes::Notes;
 use crate::parse;
 use crate::parse::correction::Correction;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::base::i18n::{Lang, Phrase};
 use crate::base::span::Span;
-use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::result::dismissal::Dismissal;
 use crate::explain::journey::Subject;
 use crate::layout::request::Grouping;
 use crate::link::cover::Cover;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::finding::{Place, Step};
+use crate::diagnose::result::finding::{Place, Step};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;

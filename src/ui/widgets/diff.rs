@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::span::Span;
 use crate::base::visible::reveal_for_page;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::line::Line;
 use crate::ui::context::App;

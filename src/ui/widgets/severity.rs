@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::compare::comparison::Trend;
-use crate::diagnose::finding::{Confidence, Severity};
+use crate::diagnose::result::finding::{Confidence, Severity};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;

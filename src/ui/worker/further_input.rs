@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::finding::Step;
-use crate::diagnose::search::Search;
+use crate::diagnose::result::finding::Step;
+use crate::diagnose::views::search::Search;
 use crate::export::next_step::{Case, NextStep};
 use crate::ingest::origin::Origin;
 use crate::ingest::prompt::prompted;

@@ -1,7 +1,7 @@
 //! A copy of the inputs with the user's masks applied, for sharing.
 
 use crate::base::span::Span;
-use crate::diagnose::finding::Finding;
+use crate::diagnose::result::finding::Finding;
 use crate::link::cover::CoverDraft;
 use crate::link::outgoing::contents::{Contents, Scope};
 use crate::redact::masks::Masks;

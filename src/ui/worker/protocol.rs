@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::result::dismissal::Dismissal;
 use crate::explain::connection::Connection;
 use crate::explain::explanation::Explanation;
 use crate::explain::incident::Group;

@@ -8,11 +8,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::compare::comparison::Comparison;
-use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::follow_up::Round;
-use crate::diagnose::glance::incident_age;
-use crate::diagnose::moments::{self, KeyMoment};
-use crate::diagnose::search::Search;
+use crate::diagnose::recovery::follow_up::Round;
+use crate::diagnose::result::diagnosis::Diagnosis;
+use crate::diagnose::views::glance::incident_age;
+use crate::diagnose::views::moments;
+use crate::diagnose::views::moments::KeyMoment;
+use crate::diagnose::views::search::Search;
 use crate::explain::overview::{Fact, overview, properties};
 use crate::model::cluster::Cluster;
 use crate::model::moment::all_moments;

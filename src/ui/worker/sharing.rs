@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::i18n::{Lang, Phrase};
 use crate::compare::compare;
 use crate::compare::comparison::Comparison;
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::export::compose::assistant::{Source, assistant_text, size_with_paste};
 use crate::export::compose::compose;
 use crate::export::markdown::markdown;

@@ -6,7 +6,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::diagnose::command::command;
-use crate::diagnose::finding::Step;
+use crate::diagnose::result::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
 use crate::phrase;

@@ -1,6 +1,6 @@
 //! Advice is safe to follow: over all rules and catalogue entries, as the user sees them.
 
-use porthole::diagnose::finding::Finding;
+use porthole::diagnose::result::finding::Finding;
 use porthole::diagnose::rules::RULES;
 
 use super::*;

@@ -3,7 +3,7 @@
 use porthole::base::i18n::Phrase;
 use porthole::base::kind::Kind;
 use porthole::base::span::{Seen, Span};
-use porthole::diagnose::finding::{Confidence, Finding, Proof, Severity};
+use porthole::diagnose::result::finding::{Confidence, Finding, Proof, Severity};
 use porthole::model::cluster::{Endpoint, Inference};
 use porthole::model::component::{Certainty, Placement, Recognised, Role};
 use porthole::model::node::Node;

@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use porthole::base::i18n::Phrase;
-use porthole::diagnose::dismissal::Dismissal;
+use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::export::shared_comparison::second_side;
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;

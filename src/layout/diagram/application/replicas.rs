@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Phrase;
 use crate::base::order::SharedSort;
 use crate::base::time::age;
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
 use crate::layout::diagram::card::ObjectCard;

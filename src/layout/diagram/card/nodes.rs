@@ -2,7 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::order::Set;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pod;
 use crate::layout::diagram::chips::words;

@@ -1,7 +1,7 @@
 //! Why a card is red or amber, where neither its pods nor their count show it.
 
 use crate::base::kind::Kind;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::Ranked;

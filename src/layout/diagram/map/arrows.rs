@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::cards::is_given;

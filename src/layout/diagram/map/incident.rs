@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::nodes::missing_pod;
 use crate::layout::diagram::chips::words;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::base::i18n::Phrase;
 use crate::catalogue::schema::{Site, Tag};
-use crate::diagnose::finding::{Finding, Severity};
-use crate::diagnose::site::whereabouts;
+use crate::diagnose::result::finding::{Finding, Severity};
+use crate::diagnose::views::site::whereabouts;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::identity::{role_of, whole_of};

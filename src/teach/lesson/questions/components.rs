@@ -107,9 +107,9 @@ const CAUSES: [&str; 11] = [
 
 /// Which finding of an incident is the cause?
 pub fn cause(input: &Input<'_>) -> Option<Case> {
-    use crate::diagnose::finding::Confidence;
+    use crate::diagnose::result::finding::Confidence;
     let findings = &input.report.diagnosis.findings;
-    let sure = |it: &&crate::diagnose::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
+    let sure = |it: &&crate::diagnose::result::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
     let incident = input.report.diagnosis.incidents.iter().find(sure)?;
     let root = findings.get(incident.root).filter(|it| CAUSES.contains(&it.rule.as_str()))?;
     let first = root.evidence.iter().next()?;

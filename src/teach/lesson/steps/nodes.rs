@@ -6,7 +6,7 @@ use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::base::order::SharedSort;
 use crate::diagnose::command::command;
-use crate::diagnose::finding;
+use crate::diagnose::result::finding;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::part::{PartId, Section};

@@ -4,7 +4,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::command::command;
 use crate::diagnose::families::flags_step::describe;
-use crate::diagnose::finding::{Evidence, Finding};
+use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::explain::articles::article;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::look_up;

@@ -4,7 +4,7 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::command::command;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;

@@ -3,7 +3,7 @@
 use crate::base::i18n::Phrase;
 use crate::base::span::Seen;
 use crate::diagnose::command::command;
-use crate::diagnose::finding::Evidence;
+use crate::diagnose::result::finding::Evidence;
 use crate::model::node::Node;
 use crate::phrase;
 use crate::report::Report;

@@ -5,7 +5,7 @@ use crate::base::kind::Kind;
 use crate::catalogue::schema::{Site, Tag};
 use crate::catalogue::stated::{slot, states};
 use crate::catalogue::webhook_call::FailedCall;
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;

@@ -2,7 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::catalogue::schema::{Site, Tag};
-use crate::diagnose::finding::Severity;
+use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;

@@ -1,0 +1,12 @@
+//! The types of a finished diagnosis, which the outputs print. Start reading at `diagnosis.rs`.
+
+pub mod diagnosis;
+pub mod dismissal;
+pub mod edit;
+pub mod finding;
+pub mod fix;
+pub mod headline;
+pub mod incident;
+pub mod marks;
+pub mod unexplained;
+pub mod verdict;

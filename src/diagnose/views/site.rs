@@ -1,0 +1,279 @@
+//! Where in a cluster a finding happens: from the site that its rule or entry declares, the kind and role of its subject, and who wrote its line.
+
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::catalogue::entries::entry;
+pub(crate) use crate::catalogue::schema::Site;
+use crate::catalogue::schema::Tag;
+use crate::catalogue::target::Target;
+use crate::catalogue::{Circumstances, find};
+use crate::diagnose::families::service_log::{Duty, duty, node_of, units_down};
+use crate::diagnose::result::finding::Finding;
+use crate::diagnose::rule_with_id;
+use crate::model::cluster::Cluster;
+use crate::model::component::Role;
+use crate::model::log_fact::LogFact;
+use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::pod_reason;
+
+/// The two ends of a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Whereabouts {
+    /// The part that fails or reports the error.
+    pub at: Site,
+    /// The part that it cannot reach or use.
+    pub target: Option<Site>,
+}
+
+impl Whereabouts {
+    /// The sites of a kubelet that has stopped reporting to the API server.
+    pub(crate) const HEARTBEAT: Self = Self { at: Site::Kubelet, target: Some(Site::ApiServer) };
+}
+
+/// The line that shows that the kubelet of a node is stopped or keeps exiting.
+pub(crate) fn stopped_kubelet(cluster: &Cluster, node: &ObjectRef) -> Option<Span> {
+    units_down(cluster).find(|(unit, ..)| duty(&unit.name) == Some(Duty::Kubelet) && node_of(cluster, unit) == *node).map(|(.., line)| line)
+}
+
+/// The rules about systemd units cover every service, so only the quoted line shows that a finding is about the kubelet.
+fn quotes_stopped_kubelet(cluster: &Cluster, finding: &Finding) -> bool {
+    finding.subject.kind == Kind::Node
+        && stopped_kubelet(cluster, &finding.subject).is_some_and(|line| finding.evidence.iter().any(|it| same_line(it.span, line)))
+}
+
+/// Where a finding happens; `None` rather than a guess.
+pub(crate) fn whereabouts(cluster: &Cluster, finding: &Finding) -> Option<Whereabouts> {
+    let declared_ends = declared(&finding.rule);
+    if declared_ends.is_none_or(|(_, target)| target.is_none()) && quotes_stopped_kubelet(cluster, finding) {
+        return Some(Whereabouts::HEARTBEAT);
+    }
+    let (at, target) = match of_sandbox(cluster, finding).or(declared_ends) {
+        // Any program can log these messages, so the source decides the site.
+        Some((Site::Pod, target)) => (speaker(cluster, finding)?, target.or_else(|| unreached(cluster, finding))),
+        Some(ends) => ends,
+        None => (of_object(cluster, &finding.subject).or_else(|| of_program(log_of(cluster, finding)?))?, None),
+    };
+    Some(Whereabouts { at, target: target.filter(|it| *it != at && (*it != Site::Registry || tries_to_pull(cluster, &finding.subject))) })
+}
+
+/// With these states, the kubelet never calls a registry. Source: kubernetes/kubernetes, `pkg/kubelet/images/image_manager.go`.
+fn tries_to_pull(cluster: &Cluster, id: &ObjectRef) -> bool {
+    cluster.pods.get(id).is_none_or(|pod| !matches!(pod_reason(pod), "InvalidImageName" | "ErrImageNeverPull" | "ImageInspectError"))
+}
+
+/// The ends that the rule or entry with this id declares.
+fn declared(id: &str) -> Option<(Site, Option<Site>)> {
+    let site = rule_with_id(id).filter(|it| !it.is_entry).map(|it| it.site).or_else(|| Some(entry(id)?.site()))?;
+    Some((*site.first()?, site.get(1).copied()))
+}
+
+/// One rule reports all failing sandboxes. The catalogue entry for the event distinguishes a network fault from a missing pause image.
+fn of_sandbox(cluster: &Cluster, finding: &Finding) -> Option<(Site, Option<Site>)> {
+    if finding.rule != "pod-sandbox-failed" {
+        return None;
+    }
+    let is_quoted = |span: Span| finding.evidence.iter().any(|it| same_line(it.span, span));
+    let event = cluster.events.iter().find(|it| is_quoted(it.span))?;
+    let (at, target) = declared(find(&event.message, Circumstances::default())?.entry.id)?;
+    Some((Site::Runtime, if at == Site::Network { Some(at) } else { target.filter(|_| at == Site::Runtime) }))
+}
+
+/// The part of a cluster that an object belongs to.
+pub(crate) fn of_object(cluster: &Cluster, id: &ObjectRef) -> Option<Site> {
+    Some(match id.kind {
+        Kind::Pod => cluster.pods.get(id).and_then(|pod| pod.component.as_ref()).map_or(Site::Pod, |it| of_role(it.role)),
+        Kind::Deployment
+        | Kind::ReplicaSet
+        | Kind::ReplicationController
+        | Kind::DaemonSet
+        | Kind::StatefulSet
+        | Kind::Job
+        | Kind::CronJob => Site::Pod,
+        Kind::Node => Site::Node,
+        Kind::Service | Kind::Endpoints | Kind::EndpointSlice => Site::Service,
+        Kind::Ingress | Kind::IngressClass => Site::Entry,
+        Kind::NetworkPolicy => Site::Network,
+        Kind::ConfigMap | Kind::Secret => Site::Config,
+        Kind::PersistentVolumeClaim
+        | Kind::PersistentVolume
+        | Kind::StorageClass
+        | Kind::VolumeAttachment
+        | Kind::CSINode
+        | Kind::CSIDriver => Site::Storage,
+        _ => return None,
+    })
+}
+
+const fn of_role(role: Role) -> Site {
+    match role {
+        Role::ApiServer => Site::ApiServer,
+        Role::Etcd => Site::Etcd,
+        Role::Scheduler => Site::Scheduler,
+        Role::ControllerManager | Role::CloudControllerManager => Site::Controllers,
+        Role::KubeProxy | Role::Cni | Role::CniController => Site::Network,
+        Role::Dns => Site::Dns,
+        Role::Storage => Site::Storage,
+        Role::Ingress | Role::LoadBalancer => Site::Entry,
+        _ => Site::Pod,
+    }
+}
+
+/// The site that wrote a finding's line. A line with no known source is assumed to come from an application.
+fn speaker(cluster: &Cluster, finding: &Finding) -> Option<Site> {
+    let program = || of_program(log_of(cluster, finding)?);
+    match finding.subject.kind {
+        Kind::Pod => of_object(cluster, &finding.subject),
+        Kind::Node => program().or(Some(Site::Node)),
+        Kind::Cluster => program().or_else(|| of_command(cluster, first_line(finding)?)),
+        // A controller reports on a custom resource, and the text does not show where that controller runs.
+        Kind::Other(_) => None,
+        _ => Some(Site::Pod),
+    }
+}
+
+fn of_program(fact: &LogFact) -> Option<Site> {
+    match fact.program.as_deref()? {
+        "kubelet" => Some(Site::Kubelet),
+        "containerd" | "crio" | "dockerd" => Some(Site::Runtime),
+        "kube-apiserver" => Some(Site::ApiServer),
+        "etcd" => Some(Site::Etcd),
+        "kube-scheduler" => Some(Site::Scheduler),
+        "kube-controller-manager" => Some(Site::Controllers),
+        "kube-proxy" => Some(Site::Network),
+        "coredns" => Some(Site::Dns),
+        _ => fact.is_of_node_service().then_some(Site::Node),
+    }
+}
+
+/// The error of a tool at a prompt happens outside the cluster.
+fn of_command(cluster: &Cluster, line: Span) -> Option<Site> {
+    let Some(origin) = cluster.provenance.origin(line) else { return Some(Site::Pod) };
+    match (origin.typed.program.as_str(), origin.typed.verb.as_str()) {
+        ("", _) | (_, "logs" | "exec" | "run" | "debug" | "describe" | "events") => Some(Site::Pod),
+        _ if origin.typed.is_kubectl() => Some(Site::Kubectl),
+        _ => None,
+    }
+}
+
+/// The target of a failed connection. Only the API server can be recognised by its address.
+fn unreached(cluster: &Cluster, finding: &Finding) -> Option<Site> {
+    let is_unreachable = entry(&finding.rule)?.has_tag(Tag::Unreachable);
+    (is_unreachable && Target::in_message(&log_of(cluster, finding)?.message).is_api_server).then_some(Site::ApiServer)
+}
+
+fn first_line(finding: &Finding) -> Option<Span> {
+    finding.evidence.iter().next().map(|it| it.span)
+}
+
+fn log_of<'a>(cluster: &'a Cluster, finding: &Finding) -> Option<&'a LogFact> {
+    let line = first_line(finding)?;
+    cluster.logs.iter().find(|it| same_line(it.last_span, line) || same_line(it.span, line))
+}
+
+fn same_line(a: Span, b: Span) -> bool {
+    a.source == b.source && a.line == b.line
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Site, Whereabouts, whereabouts};
+    use crate::session::Session;
+
+    const PASTES: &[(&str, Site, Option<Site>)] = &[
+        (
+            "The connection to the server 10.0.0.1:6443 was refused - did you specify the right host or port?",
+            Site::Kubectl,
+            Some(Site::ApiServer),
+        ),
+        ("Unable to connect to the server: dial tcp 10.0.0.1:6443: i/o timeout", Site::Kubectl, Some(Site::ApiServer)),
+        ("error: You must be logged in to the server (Unauthorized)", Site::Kubectl, Some(Site::ApiServer)),
+        ("error: current-context is not set", Site::Kubectl, None),
+        ("Error from server: etcdserver: request timed out", Site::ApiServer, Some(Site::Etcd)),
+        ("Error from server: etcdserver: mvcc: database space exceeded", Site::Etcd, None),
+        (
+            "Warning  FailedScheduling  2m  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.",
+            Site::Scheduler,
+            Some(Site::Node),
+        ),
+        (
+            "Warning  FailedScheduling  2m  default-scheduler  0/3 nodes are available: pod has unbound immediate \
+             PersistentVolumeClaims.",
+            Site::Scheduler,
+            Some(Site::Storage),
+        ),
+        (
+            "Warning  Failed  2m  kubelet  Failed to pull image \"nginx:9\": rpc error: code = NotFound desc = failed to pull and \
+             unpack image \"docker.io/library/nginx:9\": failed to resolve reference \"docker.io/library/nginx:9\": \
+             docker.io/library/nginx:9: not found",
+            Site::Runtime,
+            Some(Site::Registry),
+        ),
+        (
+            "Warning  FailedMount  2m  kubelet  MountVolume.SetUp failed for volume \"tls\" : secret \"web-tls\" not found",
+            Site::Kubelet,
+            Some(Site::Config),
+        ),
+        (
+            "Warning  FailedMount  2m  kubelet  Unable to attach or mount volumes: unmounted volumes=[data], unattached \
+             volumes=[data]: timed out waiting for the condition",
+            Site::Kubelet,
+            Some(Site::Storage),
+        ),
+        ("Warning  Failed  2m  kubelet  Error: configmap \"settings\" not found", Site::Kubelet, Some(Site::Config)),
+        ("Warning  Unhealthy  2m  kubelet  Readiness probe failed: HTTP probe failed with statuscode: 500", Site::Pod, None),
+        ("Warning  BackOff  2m  kubelet  Back-off restarting failed container", Site::Pod, None),
+        (
+            "Warning  FailedCreatePodSandBox  2m  kubelet  Failed to create pod sandbox: rpc error: code = Unknown desc = failed to \
+             setup network for sandbox \"ab\": plugin type=\"flannel\" failed (add): loadFlannelSubnetEnv failed: open \
+             /run/flannel/subnet.env: no such file or directory",
+            Site::Runtime,
+            Some(Site::Network),
+        ),
+        (
+            "Warning  FailedCreate  2m  replicaset-controller  Error creating: pods \"web-1\" is forbidden: exceeded quota: compute, \
+             requested: cpu=2, used: cpu=3, limited: cpu=4",
+            Site::Controllers,
+            Some(Site::ApiServer),
+        ),
+        (
+            "Warning  ProvisioningFailed  2m  persistentvolume-controller  storageclass.storage.k8s.io \"gold\" not found",
+            Site::Storage,
+            None,
+        ),
+        ("Warning  Evicted  2m  kubelet  The node was low on resource: memory.", Site::Pod, None),
+        ("Kubelet stopped posting node status.", Site::Kubelet, Some(Site::ApiServer)),
+        ("dial tcp: lookup db.shop.svc.cluster.local on 10.96.0.10:53: no such host", Site::Pod, Some(Site::Dns)),
+        ("FATAL: password authentication failed for user \"shop\"", Site::Pod, Some(Site::External)),
+        ("java.lang.OutOfMemoryError: Java heap space", Site::Pod, None),
+        (
+            "[error] 31#31: *1 connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.1, server: \
+             shop.example.com",
+            Site::Entry,
+            Some(Site::Service),
+        ),
+        ("[FATAL] plugin/loop: Loop (127.0.0.1:55953 -> :53) detected for zone \".\"", Site::Dns, None),
+        ("failed to run Kubelet: running with swap on is not supported, please disable swap", Site::Kubelet, None),
+        ("dial tcp 10.96.0.1:443: i/o timeout", Site::Pod, Some(Site::ApiServer)),
+        ("dial tcp 10.1.2.3:5432: connect: connection refused", Site::Pod, None),
+    ];
+
+    fn place_of(line: &str) -> Option<Whereabouts> {
+        let mut session = Session::default();
+        session.add("paste", format!("{line}\n").into_bytes());
+        let report = session.analyze();
+        assert!(!report.diagnosis.findings.is_empty(), "no finding for {line}");
+        whereabouts(&report.cluster, report.diagnosis.findings.first()?)
+    }
+
+    #[test]
+    fn a_single_line_has_its_place() {
+        for &(line, at, target) in PASTES {
+            assert_eq!(place_of(line), Some(Whereabouts { at, target }), "{line}");
+        }
+    }
+
+    #[test]
+    fn the_error_of_another_tool_has_none() {
+        assert_eq!(place_of("Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress"), None);
+    }
+}
