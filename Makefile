@@ -112,7 +112,7 @@ docs: ## regenerates docs/rules.md
 	@cargo run --locked --quiet -- rules --format markdown --lang en | sed '1s/^\*\*\(.*\)\*\*$$/# \1/' > target/rules.md
 	@mv target/rules.md docs/rules.md
 
-licences: ## regenerates the third-party notices in packaging/licences/
+licences: ## regenerates the third-party notices of the page and the terminal program
 	@node scripts/licences.mjs
 
 api-fields: ## regenerates the table of API fields (SCHEMA=a kubernetes checkout or its swagger.json, RELEASE=1.37.0)

@@ -9,12 +9,9 @@ use crate::code::{File, Result};
 
 #[path = "src/build/articles.rs"]
 mod articles;
-#[expect(dead_code, reason = "only the library shortens titles")]
-#[path = "src/catalogue/brief.rs"]
-mod brief;
 #[path = "src/build/catalogue.rs"]
 mod catalogue;
-#[path = "src/catalogue/cause.rs"]
+#[path = "src/diagnose/cause.rs"]
 mod cause;
 #[path = "src/build/causes.rs"]
 mod causes;
@@ -73,8 +70,9 @@ fn enable_assertions() {
 }
 
 fn generate() -> Result<()> {
-    let (definitions, texts) = (catalogue::parse(&read_folder("src/catalogue/entries")?)?, read_tree(Path::new("src/diagnose"))?);
-    write("causes.bin", causes::compile(&read_folder("src/catalogue/causes")?, &definitions, &texts)?)?;
+    let (definitions, mut texts) = (catalogue::parse(&read_folder("src/catalogue/entries")?)?, read_tree(Path::new("src/diagnose"))?);
+    texts.retain(|file| !file.path.starts_with("src/diagnose/causes"));
+    write("causes.bin", causes::compile(&read_folder("src/diagnose/causes")?, &definitions, &texts)?)?;
     let (entries, index) = catalogue::compile(definitions)?;
     write("catalogue.json", entries)?;
     write("catalogue.index", index)?;

@@ -62,7 +62,8 @@ mkdir -p "$folder"/{completions,licences,man/man1,man/zh_CN/man1} "$out"
 for copy in porthole kubectl-porthole; do install -m 755 "$program" "$folder/$copy$exe"; done
 install -m 644 "$page" "$folder/porthole.html"
 install -m 644 "$root"/{README.md,README.zh-CN.md,LICENSE-APACHE,LICENSE-MIT} "$folder"
-install -m 644 "$root"/packaging/licences/{page,program}.md "$folder/licences"
+install -m 644 "$root/packaging/licences/page.md" "$folder/licences"
+install -m 644 "$root/src/bin/porthole/licences.md" "$folder/licences/program.md"
 
 # LC_ALL keeps the builder's language out of the generated files.
 generate() { LC_ALL=C "$folder/porthole$exe" "$@"; }

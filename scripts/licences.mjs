@@ -1,4 +1,4 @@
-// Writes page.md and program.md in packaging/licences/: the notices of all software included in the page and the terminal program.
+// Writes the notices of all software included in the page and the terminal program.
 // Run it when dependencies or the Rust release change; builds and tests only read these lists.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path';
 const LISTS = [
   { file: 'packaging/licences/page.md', features: 'web', targets: ['wasm32-unknown-unknown'] },
   {
-    file: 'packaging/licences/program.md',
+    file: 'src/bin/porthole/licences.md',
     features: 'cli',
     targets: ['x86_64-unknown-linux-musl', 'x86_64-unknown-linux-gnu', 'x86_64-apple-darwin', 'x86_64-pc-windows-msvc'],
   },

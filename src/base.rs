@@ -5,7 +5,6 @@ pub(crate) mod failure;
 pub(crate) mod folded;
 pub mod i18n;
 pub mod kind;
-pub mod licences;
 pub mod order;
 pub(crate) mod placeholders;
 pub(crate) mod pod_status;
@@ -18,3 +17,6 @@ pub mod strings;
 pub mod time;
 pub mod tree;
 pub mod visible;
+
+/// Whether Porthole's own assertions are on. They are in debug builds; see `[profile.dev]` in `Cargo.toml`.
+pub const CHECKED: bool = cfg!(checked);

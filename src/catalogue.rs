@@ -5,8 +5,6 @@
 
 pub(crate) mod argo;
 pub(crate) mod brief;
-pub(crate) mod cause;
-pub(crate) mod causes;
 pub(crate) mod chain;
 pub(crate) mod code_name;
 pub mod complaint;

@@ -28,6 +28,8 @@ use crate::model::query::replicas::Replicas;
 
 pub(crate) mod advise;
 pub(crate) mod candidate;
+mod cause;
+mod causes;
 mod collect;
 pub(crate) mod command;
 pub mod definition;

@@ -4,6 +4,7 @@ use std::fmt::{self, Display, Formatter};
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::CHECKED;
 use crate::base::placeholders::as_rendered;
 
 /// A supported language.
@@ -121,7 +122,7 @@ pub(crate) fn fill(template: &str, value: &dyn Fn(&str) -> Option<String>) -> St
         let (name, after) = after.split_once('}').unwrap_or((after, ""));
         push_inflected(&mut out, before, is_singular);
         let value = value(name);
-        assert!(!cfg!(checked) || value.is_some(), "`{{{name}}}` takes no format options");
+        assert!(!CHECKED || value.is_some(), "`{{{name}}}` takes no format options");
         if let Some(value) = value {
             if !value.is_empty() && value.bytes().all(|it| it.is_ascii_digit() || it == b',') {
                 is_singular = value == "1";

@@ -1,5 +1,6 @@
 //! Lets a test replace all wording by placeholders, which shows that no decision depends on a sentence. Release builds lack the switch.
 
+use crate::base::CHECKED;
 use std::borrow::Cow;
 use std::cell::Cell;
 
@@ -17,7 +18,7 @@ pub fn with_placeholders<T>(run: impl FnOnce() -> T) -> T {
 
 /// A template as it is rendered. With placeholders, only its slots, its code and its full stops stay, and different texts still differ.
 pub(crate) fn as_rendered(template: &str) -> Cow<'_, str> {
-    if !cfg!(checked) || !IS_ON.get() {
+    if !CHECKED || !IS_ON.get() {
         return Cow::Borrowed(template);
     }
     let (mut is_code, mut is_slot) = (false, false);

@@ -1,5 +1,8 @@
 //! Splits English and Chinese prose into sentences.
 
+/// The most characters that may stand for a title on a card: two lines.
+pub(crate) const MAX_BRIEF_CHARS: usize = 45;
+
 /// The sentences without the spaces between them. Code between backticks is never split.
 pub(crate) fn sentences(text: &str) -> Vec<&str> {
     let mut all = Vec::new();

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::code::{File, Result, check_brief, check_sentences};
+pub(crate) use super::fact;
 use super::index::Index;
 use super::literals::Literals;
 use super::schema::Definition;

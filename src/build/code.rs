@@ -8,8 +8,7 @@ use std::path::PathBuf;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::brief::MAX_BRIEF_CHARS;
-use super::sentences::sentences;
+use super::sentences::{MAX_BRIEF_CHARS, sentences};
 
 pub(crate) type Result<T = String> = std::result::Result<T, Box<dyn Error>>;
 

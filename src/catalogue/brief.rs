@@ -1,7 +1,4 @@
-//! The few words that stand for a title on a card. `build.rs` shares this file, and checks their length.
-
-/// Two lines on a card.
-pub(crate) const MAX_BRIEF_CHARS: usize = 45;
+//! The few words that stand for a title on a card.
 
 /// The slots that hold a quote.
 const QUOTE_SLOTS: [&str; 4] = ["reason", "error", "message", "said"];

@@ -116,7 +116,7 @@ pub(crate) struct Story {
     pub still_works: Vec<Wording>,
     /// What one more failure would do.
     pub at_risk: Vec<Wording>,
-    /// The ids of the causes in `catalogue/causes/` that the input rules out.
+    /// The ids of the causes in `causes/` that the input rules out.
     pub ruled_out: Vec<&'static str>,
     /// Commands that confirm the cause; the root's own if empty.
     pub settle: Vec<Suggestion>,

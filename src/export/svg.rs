@@ -30,7 +30,7 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::scene::{Part, Scene};
 
 /// The diagram's style sheet. Its first rule defines the colours of the light theme.
-const STYLE: &str = include_str!("../../styles/diagram.css");
+const STYLE: &str = include_str!("svg/diagram.css");
 
 /// The rules of the style sheet that a file needs, with the colours filled in. Most viewers outside a browser do not know variables.
 pub(crate) fn light_style() -> String {

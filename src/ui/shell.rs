@@ -12,6 +12,7 @@ pub mod handout;
 pub mod key_strings;
 pub mod keys;
 pub mod keys_overlay;
+pub mod licences;
 mod moments;
 pub mod notice_strings;
 pub mod page;

@@ -1,6 +1,7 @@
 //! The layout of each diagram, and the view of an incident.
 
 mod application;
+mod cache;
 mod causes;
 mod diagram;
 mod drawn;

@@ -10,6 +10,7 @@ mod link;
 mod link_format;
 mod link_incident;
 mod link_large;
+mod masked_specs;
 mod needed_values;
 mod redact;
 mod redact_outputs;

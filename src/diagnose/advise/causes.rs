@@ -1,9 +1,9 @@
 //! Fits a fix to the input: of its possible causes, it keeps those that the input leaves open, or the one that it shows.
 
-use crate::catalogue::cause::{Cause, Causes};
-use crate::catalogue::causes::{of_rule, replacing};
 use crate::diagnose::advise::other_products;
 use crate::diagnose::advise::steps::{filled, lacks_name};
+use crate::diagnose::cause::{Cause, Causes};
+use crate::diagnose::causes::{of_rule, replacing};
 use crate::diagnose::families::unknown_field::rejected;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::facts::{Facts, value_about};

@@ -4,8 +4,9 @@
 //! entries declare theirs as `brief`. An entry without one has the main part of its title.
 
 use crate::base::i18n::Phrase;
+use crate::base::sentences::MAX_BRIEF_CHARS;
 use crate::base::strings::truncate;
-use crate::catalogue::brief::{MAX_BRIEF_CHARS, main_part};
+use crate::catalogue::brief::main_part;
 use crate::diagnose::prelude::*;
 use crate::diagnose::render::title::capitalize;
 use crate::diagnose::texts::BRIEFS;

@@ -1,5 +1,6 @@
 //! Fills in the templates of steps and questions, which have `{name}` placeholders for values from the cluster.
 
+use crate::base::CHECKED;
 use crate::base::i18n::{Phrase, Text};
 use crate::teach::lesson::case::{Case, Values};
 
@@ -26,7 +27,7 @@ fn fill<'a>(template: &str, value: &dyn Fn(&str) -> Option<&'a String>) -> Strin
     while let Some((before, after)) = rest.split_once('{') {
         let (name, after) = after.split_once('}').unwrap_or_default();
         let value = value(name);
-        assert!(!cfg!(checked) || value.is_some(), "nothing for {{{name}}} in {template}");
+        assert!(!CHECKED || value.is_some(), "nothing for {{{name}}} in {template}");
         out.push_str(before);
         out.push_str(value.map_or("", String::as_str));
         rest = after;

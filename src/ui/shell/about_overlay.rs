@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::base::licences::{Line, PAGE, lines};
 use crate::export::about;
 use crate::ui::context::App;
+use crate::ui::shell::licences::{Line, PAGE, lines};
 use crate::ui::widgets::modal::modal;
 
 pub fn about_overlay(app: &App) -> Html {

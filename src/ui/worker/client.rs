@@ -15,6 +15,7 @@ use yew::Callback;
 
 use gloo_events::EventListener;
 
+use crate::base::CHECKED;
 use crate::redact::masks::Masks;
 use crate::ui::worker::fault::{Fault, FaultKind};
 use crate::ui::worker::protocol::{Request, Response, decode, encode};
@@ -229,7 +230,7 @@ impl Client {
         } else {
             call.reject.call1(&JsValue::NULL, &failure)
         };
-        assert!(!cfg!(checked) || settled.is_ok(), "settling a promise does not throw");
+        assert!(!CHECKED || settled.is_ok(), "settling a promise does not throw");
     }
 }
 

@@ -1,5 +1,6 @@
 //! Describes the effects of a failure on etcd and the API servers.
 
+use crate::base::CHECKED;
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
 use crate::model::object_ref::ObjectRef;
@@ -113,7 +114,7 @@ pub fn describe_degraded(s: &Situation<'_>, course: &mut Course) {
         );
         let moment = Moment::new((0, 2), what, rule, sources::ETCD).touch(gone, Fate::Stopped);
         course.moments.push(if last { moment.touch(rest, Fate::Weaker) } else { moment });
-        assert!(!cfg!(checked) || before.has_majority(), "a lost majority does not come back");
+        assert!(!CHECKED || before.has_majority(), "a lost majority does not come back");
     } else if hit && Datastore::of(s) == Datastore::Sql {
         course.assume(phrase!("The external database of the k3s servers stays available.", "k3s 服务器的外部数据库仍然可用。"), None);
     } else if hit && control.quorum.is_none() && topology.etcd != EtcdLayout::External {

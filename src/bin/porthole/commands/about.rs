@@ -1,7 +1,6 @@
 //! `porthole help`, `porthole version` and `porthole licenses`.
 
 use porthole::base::i18n::Phrase;
-use porthole::base::licences::PROGRAM;
 use porthole::export::about;
 use porthole::export::wrap::wrap;
 use porthole::text;
@@ -10,6 +9,9 @@ use super::{COMMANDS, Command, Operands, named};
 use crate::help;
 use crate::options::Options;
 use crate::output::{print, width};
+
+/// The notices of the linked crates, which `scripts/licences.mjs` writes.
+const NOTICES: &str = include_str!("../licences.md");
 
 pub const HELP: Command = Command {
     name: "help",
@@ -69,6 +71,6 @@ fn show_help(options: &Options) -> Result<u8, Phrase> {
 
 fn show_licences(options: &Options) -> Result<u8, Phrase> {
     let head = [about::HEADING.phrase(), about::WHAT.phrase(), about::version(), about::OTHERS.phrase(), about::OTHERS_WHY.phrase()];
-    let (lines, width) = (head.iter().flat_map(|it| [it.get(options.lang), ""]).chain(PROGRAM.lines()), width());
+    let (lines, width) = (head.iter().flat_map(|it| [it.get(options.lang), ""]).chain(NOTICES.lines()), width());
     print(&lines.map(|line| wrap(line, width).join("\n") + "\n").collect::<String>()).map(|()| 0)
 }

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::fact::Fact;
+use crate::catalogue::fact::Fact;
 
 /// The possible causes of a fault, the most common first.
 #[derive(Debug, Default, Deserialize, Serialize)]

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use crate::catalogue::cause::Causes;
+use crate::diagnose::cause::Causes;
 
 static ALL: LazyLock<Vec<Causes>> =
     LazyLock::new(|| postcard::from_bytes(include_bytes!(concat!(env!("OUT_DIR"), "/causes.bin"))).unwrap_or_default());
