@@ -39,7 +39,7 @@ mod purposes;
 mod recognition;
 #[path = "src/catalogue/schema.rs"]
 mod schema;
-#[path = "src/base/sentences.rs"]
+#[path = "crates/base/src/sentences.rs"]
 mod sentences;
 #[path = "src/catalogue/source.rs"]
 mod source;
@@ -50,22 +50,12 @@ mod syntax;
 mod texts;
 
 fn main() -> ExitCode {
-    enable_assertions();
     match generate() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             println!("cargo::error={error}");
             ExitCode::FAILURE
         }
-    }
-}
-
-/// Sets `cfg(checked)` in debug builds. See `[profile.dev]` in `Cargo.toml`.
-#[expect(clippy::disallowed_methods, reason = "cargo passes the profile in a variable")]
-fn enable_assertions() {
-    println!("cargo::rustc-check-cfg=cfg(checked)");
-    if env::var("PROFILE").is_ok_and(|profile| profile == "debug") || env::var("CARGO_CFG_DEBUG_ASSERTIONS").is_ok() {
-        println!("cargo::rustc-cfg=checked");
     }
 }
 

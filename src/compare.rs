@@ -12,10 +12,11 @@ mod troubles;
 mod when;
 mod words;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::compare::comparison::{Comparison, KnownBy, SameCluster, Trend};
 use crate::compare::side::Side;
-use crate::phrase;
 use crate::report::Report;
 
 /// Compares two reports. The second report's source ids must continue after the first's, so that every span identifies one text. If the

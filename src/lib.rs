@@ -47,9 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod base; // translations, spans, times, object kinds, and the YAML and JSON tree
-
-#[doc(hidden)]
 pub mod redact; // masks secrets
 
 #[doc(hidden)]
@@ -102,12 +99,6 @@ pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
 pub mod ui; // the page and its worker
 
 #[doc(inline)]
-pub use crate::base::i18n::{Lang, Phrase};
-#[doc(inline)]
-pub use crate::base::kind::Kind;
-#[doc(inline)]
-pub use crate::base::span::Span;
-#[doc(inline)]
 pub use crate::diagnose::result::diagnosis::Diagnosis;
 #[doc(inline)]
 pub use crate::diagnose::result::finding::{Confidence, Evidence, Finding, Place, Proof, Severity, Step};
@@ -131,3 +122,9 @@ pub use crate::model::object_ref::ObjectRef;
 pub use crate::report::Report;
 #[doc(inline)]
 pub use crate::session::Session;
+#[doc(inline)]
+pub use porthole_base::i18n::{Lang, Phrase};
+#[doc(inline)]
+pub use porthole_base::kind::Kind;
+#[doc(inline)]
+pub use porthole_base::span::Span;

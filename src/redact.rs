@@ -42,12 +42,13 @@ mod words;
 use std::borrow::Cow;
 use std::ops::Range;
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::scan::Scan;
 
 /// The replacement for a secret.
-pub const MASK: &str = crate::base::strings::MASK;
+pub const MASK: &str = porthole_base::strings::MASK;
 
 /// What replaces a value under `data` of a Secret that the API server cannot decode.
 pub(crate) const NOT_BASE64: &str = "<redacted: not base64>";

@@ -3,9 +3,9 @@
 pub(crate) mod excerpt;
 pub(crate) mod outputs;
 
+use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::model::cluster::Cluster;
 use crate::parse::format::MatchCertainty;

@@ -25,9 +25,10 @@ use std::collections::BTreeSet;
 use std::io::Read;
 use std::ops::ControlFlow;
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
-use crate::base::span::SourceId;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::span::SourceId;
+
 use crate::diagnose;
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::dismissal::Dismissal;

@@ -27,16 +27,15 @@ pub(crate) mod timing;
 mod users;
 mod volumes;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
 use crate::diagnose::command::fit_all;
 use crate::diagnose::result::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
-
 pub use crate::whatif::drain::{DrainVerdict, drain_verdict};
 use crate::whatif::failure::Failure;
 use crate::whatif::known::Known;

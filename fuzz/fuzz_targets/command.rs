@@ -1,10 +1,10 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use porthole::base::span::Span;
 use porthole::ingest::command::{Command, is_tool_command};
 use porthole::parse::kube_context::KubeContext;
 use porthole::parse::kubectl_command::KubectlCommand;
+use porthole_base::span::Span;
 
 // Each line is a command, and may switch the context of the next.
 fuzz_target!(|text: &str| {

@@ -1,8 +1,8 @@
 #![no_main]
 
 use libfuzzer_sys::fuzz_target;
-use porthole::base::tree::Tree;
-use porthole::base::tree::json::{Filter, read};
+use porthole_base::tree::Tree;
+use porthole_base::tree::json::{Filter, read};
 
 fuzz_target!(|bytes: &[u8]| {
     if let Ok(text) = std::str::from_utf8(bytes) {

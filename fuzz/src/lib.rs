@@ -2,7 +2,6 @@
 
 use std::io::Read;
 
-use porthole::base::span::{SourceId, Span};
 use porthole::diagnose::diagnose;
 use porthole::ingest::sources::Source;
 use porthole::ingest::window::Window;
@@ -11,6 +10,7 @@ use porthole::parse::format::{Context, Sink};
 use porthole::parse::reader::{Read as Block, read};
 use porthole::parse::record::Record;
 use porthole::session::Session;
+use porthole_base::span::{SourceId, Span};
 
 /// The costly checks run on one input in this many, chosen by its length, so that an input always gets the same checks.
 const COSTLY_EVERY: usize = 16;

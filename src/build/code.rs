@@ -58,7 +58,7 @@ impl Text {
     /// The expression for this text.
     pub fn code(&self) -> Result {
         check_languages(&self.en, &self.zh, &self.english_only)?;
-        Ok(format!("crate::text!({:?}, {:?})", self.en, self.zh))
+        Ok(format!("porthole_base::text!({:?}, {:?})", self.en, self.zh))
     }
 }
 

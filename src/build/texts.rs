@@ -40,7 +40,7 @@ pub(crate) fn modules(folder: &str, files: &[File]) -> Result<String> {
         let items = items(texts, &mut declarations).map_err(|error| file.error(error))?;
         code += &format!("pub(crate) mod {} {{\n{items}}}\n", name.join("_"));
     }
-    code += "pub(crate) static BRIEFS: &[(&str, crate::base::i18n::Text)] = &[\n";
+    code += "pub(crate) static BRIEFS: &[(&str, porthole_base::i18n::Text)] = &[\n";
     for (title, words) in briefs {
         code += &format!("({title:?}, {words}),\n");
     }
@@ -87,7 +87,7 @@ fn items(texts: Texts, declarations: &mut String) -> Result<String> {
         let chinese = zh.remove(key).ok_or_else(|| format!("`{key}` has no Chinese text"))?;
         let text = text(english, &chinese).map_err(|error| format!("`{key}`: {error}"))?;
         let fields: Vec<String> = slots(english).iter().map(|slot| format!("pub {slot}: ()")).collect();
-        code += &format!("pub(crate) const fn {key}() -> crate::base::i18n::Text {{ {text} }}\n");
+        code += &format!("pub(crate) const fn {key}() -> porthole_base::i18n::Text {{ {text} }}\n");
         code += &format!("#[allow(dead_code)] pub(crate) struct {key} {{ {} }}\n", fields.join(", "));
     }
     zh.keys().next().map_or(Ok(code), |key| Err(format!("`{key}` has no English text").into()))

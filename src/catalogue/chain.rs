@@ -1,17 +1,18 @@
 //! Reads an error as a chain: the outer words say what failed, and the innermost say why.
 
-use crate::catalogue::complaint::is_of_people;
-use crate::catalogue::doubt::{is_doubtful, is_ordinary};
-use crate::catalogue::fact::{Fact, Topic};
-use crate::catalogue::phase::Phase;
-use crate::catalogue::terms::{Term, named_in};
 use std::cmp::Reverse;
 
-use crate::base::strings::contains_word;
+use porthole_base::strings::contains_word;
+
+use crate::catalogue::complaint::is_of_people;
+use crate::catalogue::doubt::{is_doubtful, is_ordinary};
 use crate::catalogue::entry::{Entry, Harm};
+use crate::catalogue::fact::{Fact, Topic};
 use crate::catalogue::finder::Match;
+use crate::catalogue::phase::Phase;
 use crate::catalogue::schema::{Role, Speaker, Tag, When};
 use crate::catalogue::target::Target;
+use crate::catalogue::terms::{Term, named_in};
 use crate::catalogue::{Circumstances, Meaning, finder};
 
 /// The meaning of a message.

@@ -1,6 +1,6 @@
 //! Distinguishes a program's error from what people write about it.
 
-use crate::base::failure::{Strength, has_phrase, phrases_in};
+use porthole_base::failure::{Strength, has_phrase, phrases_in};
 
 /// Words that people write, and programs do not.
 const PERSONAL_WORDS: &[&str] = &["i ", "my ", "we ", "our ", "i'm ", "anyone ", "hi ", "hello ", "thanks "];

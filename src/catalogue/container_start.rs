@@ -1,7 +1,7 @@
 //! The grammar of the kubelet's `Failed` and `BackOff` events, whose reasons do not show which step of a container's start they are about.
 //! Source: kubernetes/kubernetes, `pkg/kubelet/images` and `pkg/kubelet/kuberuntime`.
 
-use crate::base::pod_status::PodState;
+use porthole_base::pod_status::PodState;
 
 /// Why a container does not start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,8 @@
 
 use std::sync::{LazyLock, OnceLock};
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::catalogue::entry::{Command, Entry, EntryText, Harm, fill_slots};
 use crate::catalogue::index::Index;
 use crate::catalogue::schema::{

@@ -1,7 +1,8 @@
 //! An entry of the catalogue.
 
-use crate::base::i18n::Phrase;
-use crate::base::strings::MASK;
+use porthole_base::i18n::Phrase;
+use porthole_base::strings::MASK;
+
 use crate::catalogue::pattern::is_chinese;
 
 /// How severe a matched message is for the cluster.

@@ -1,8 +1,8 @@
 //! Matches a pattern of the catalogue against a text.
 
 use memchr::memmem;
+use porthole_base::strings::MASK;
 
-use crate::base::strings::MASK;
 use crate::catalogue::syntax::{Gap, Pattern};
 
 /// A match of a pattern.

@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
 use serde_json::Value;
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
 use crate::collect::follow_up::is_within;
 use crate::collect::query::{Detail, Namespaces, Query, Subject};
 use crate::collect::resources::{Resource, is_name};

@@ -5,7 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::collect::query::{Containers, Detail, Namespaces, Query, Run, Subject, Target};
 use crate::collect::resources::{Resource, is_name, without_group};
 use crate::diagnose::command::Request;
@@ -100,8 +101,9 @@ fn described(kind: &str, resources: &[Resource]) -> Option<Resource> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::i18n::Phrase;
+
     use super::*;
-    use crate::base::i18n::Phrase;
     use crate::diagnose::command::Command;
 
     fn queries(suggested: &str) -> String {

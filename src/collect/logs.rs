@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::collect::query::{Containers, Detail, Query, Run, Subject, Target};
 use crate::collect::resources::is_name;
 use crate::diagnose::read::standing::calls::add_callees;

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::order::SharedSort;
 use serde_json::Value;
 
-use crate::base::order::SharedSort;
 use crate::collect::chain::{is_copy, reduce};
 use crate::collect::query::{Detail, Namespaces, Query, Subject};
 use crate::collect::resources::Resource;

@@ -1,6 +1,6 @@
 //! The resources that a collection lists.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
 // A valid name starts with a letter or a digit, so kubectl cannot take it for an option.
 pub use crate::parse::cell::is_name;
 
@@ -55,7 +55,7 @@ impl Resource {
 
     /// The custom resources with a kind, which several API groups may define. Secrets have no group.
     pub(super) fn custom(api_resources: &str, kind: &str) -> Vec<Self> {
-        use crate::base::kind::stem_of;
+        use porthole_base::kind::stem_of;
         let served =
             api_resources.lines().map(str::trim).filter(|name| is_name(name) && name.contains('.') && Kind::parse(name).is_custom());
         served.filter(|name| stem_of(name) == stem_of(kind)).map(|name| Self { name: name.to_owned(), kind: Kind::parse(name) }).collect()

@@ -2,10 +2,11 @@
 
 use std::cmp::Ordering;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::{Seen, Span};
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::{Seen, Span};
+
 use crate::compare::comparison::{Difference, Field, ObjectChange, Trend};
 use crate::compare::side::AnyObject;
 use crate::compare::words;

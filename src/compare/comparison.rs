@@ -1,13 +1,13 @@
 //! The result of a comparison: plain values, with evidence from both texts.
 
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::text;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::result::finding::{Evidence, Severity};
 use crate::model::object_ref::ObjectRef;
-use crate::text;
 
 /// The differences between two texts about one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

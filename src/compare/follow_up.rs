@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::{SourceId, Span};
+use porthole_base::phrase;
+use porthole_base::span::{SourceId, Span};
+
 use crate::diagnose::command::read_back::is_read;
 use crate::diagnose::recovery::follow_up::{
     Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of,
@@ -13,7 +15,6 @@ use crate::diagnose::result::finding::Evidence;
 use crate::model::cluster::Cluster;
 use crate::model::failed_read::FailedRead;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 use crate::report::outputs::Outputs;
 use crate::report::{ANSWER, Report, SourceReport};
 

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Seen;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Seen;
+
 use crate::compare::changed::{changed, field, images, lines};
 use crate::compare::comparison::Chapter;
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::{SourceId, Span};
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::{SourceId, Span};
+
 use crate::compare::kin::Judged;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Evidence;

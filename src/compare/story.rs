@@ -3,8 +3,9 @@
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+
 use crate::compare::comparison::{Chapter, Point, Trend};
 use crate::compare::side::Side;
 use crate::compare::troubles::Troubles;

@@ -1,7 +1,8 @@
 //! The findings of one of two texts, and whether that text could have shown a finding that it lacks.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+
 use crate::compare::side::{AnyObject, Side};
 use crate::compare::words;
 use crate::diagnose::recovery::matcher::Matcher;

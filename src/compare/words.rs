@@ -1,13 +1,14 @@
 //! The texts of a comparison.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::compare::comparison::{ObjectChange, OnlyInOne};
 use crate::compare::side::AnyObject;
 use crate::diagnose::result::finding::Finding;
 use crate::model::change::Change;
 use crate::model::object_ref::ObjectRef;
-use crate::{phrase, text};
 
 /// How many fields are named in a line.
 const MAX_FIELDS: usize = 4;

@@ -21,9 +21,10 @@ mod steps;
 
 use std::cell::LazyCell;
 
+use porthole_base::kind::Kind;
+use porthole_base::strings::truncate;
+
 pub(super) use self::steps::{ask_speaker, find_name};
-use crate::base::kind::Kind;
-use crate::base::strings::truncate;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::advise::lookup::Lookup;

@@ -19,18 +19,18 @@ pub mod shell_quote;
 
 use std::fmt;
 
+use porthole_base::command_line::CommandLine;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::argument::{Argument, FilePath, namespace_flag};
 pub(crate) use self::call::{Call, Program};
 pub(crate) use self::request::Request;
-use crate::base::command_line::CommandLine;
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::finding::{Place, Step};
 use crate::diagnose::wording::{Worded, Wording};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// A [`Command`] from a template like that of `format!`: `command!("kubectl logs{of} {name}", of, name = pod.id.name)`. The template is
 /// literal words, and each slot takes an [`Argument`]. A slot must not be inside quotes.

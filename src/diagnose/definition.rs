@@ -1,6 +1,7 @@
 //! Everything that a rule declares, in one value.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+
 use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;

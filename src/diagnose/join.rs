@@ -18,7 +18,8 @@ mod same_object;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::order::equal_range;
+use porthole_base::order::equal_range;
+
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::join::faults::Faults;
 use crate::diagnose::join::node_groups::NodeGroup;

@@ -1,8 +1,9 @@
 //! The imports of nearly every rule.
 
-pub(crate) use crate::base::kind::Kind;
-pub(crate) use crate::base::order::SharedSort;
-pub(crate) use crate::base::pod_status::PodState;
+pub(crate) use porthole_base::kind::Kind;
+pub(crate) use porthole_base::order::SharedSort;
+pub(crate) use porthole_base::pod_status::PodState;
+
 pub(crate) use crate::catalogue::schema::{Site, Tag};
 pub(crate) use crate::diagnose::candidate::depth::Depth;
 pub(crate) use crate::diagnose::candidate::hazard::LastResort;

@@ -5,7 +5,8 @@ mod usage;
 
 use std::cmp::Reverse;
 
-use crate::base::order::Set;
+use porthole_base::order::Set;
+
 use crate::diagnose::families::leftovers;
 use crate::diagnose::join::Cascade;
 use crate::diagnose::prelude::*;

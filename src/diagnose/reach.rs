@@ -5,11 +5,12 @@ mod path;
 mod target;
 pub(crate) mod wording;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+use porthole_base::{phrase, text};
+
 use crate::model::cluster::Cluster;
-use crate::{phrase, text};
 
 /// Whether one workload can connect to another.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -12,9 +12,10 @@ mod victims;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
-use crate::base::command_line::clients::NETWORK_CLIENTS;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use porthole_base::command_line::clients::NETWORK_CLIENTS;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+
 use crate::catalogue::Circumstances;
 use crate::catalogue::chain::{self, Chain};
 use crate::catalogue::level::Level;

@@ -21,10 +21,10 @@ pub(super) mod story;
 
 use std::rc::Rc;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;

@@ -23,7 +23,8 @@ mod times;
 mod title;
 mod words;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::diagnose::RULES;
 use crate::diagnose::advise::change::describe_rollout;
 use crate::diagnose::candidate::Candidate;

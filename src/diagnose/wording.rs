@@ -7,7 +7,8 @@ pub mod short_why;
 
 use std::borrow::Cow;
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+
 use crate::catalogue::entry::{Entry, EntryText, slots};
 use crate::diagnose::command::Command;
 use crate::diagnose::texts::GUESSES;

@@ -1,6 +1,6 @@
 //! An article: general information about a component, a kind or a state.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
 
 /// A short article.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

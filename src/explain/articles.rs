@@ -1,6 +1,7 @@
 //! Looks up articles by id, name or product. Each is a YAML file in the folder `articles`, checked and embedded by `build.rs`.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::explain::article::Article;
 use crate::model::component::Role;
 use crate::model::products::product;

@@ -1,8 +1,9 @@
 //! The record of a component in words.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::model::records::{Record, record};
-use crate::{phrase, text};
 
 const IF_IT_STOPS: Text = text!("If it stops", "如果它停止");
 const TALKS_TO: Text = text!("It talks to", "它访问");

@@ -1,9 +1,9 @@
 //! The answer to "Can it reach …?", as the inspector shows it.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
 use crate::diagnose::reach::{Hop, Outcome, reach};
 use crate::model::cluster::Cluster;
 

@@ -1,9 +1,9 @@
 //! The explanation of a selected part, as the page shows it.
 #![expect(clippy::ref_option_ref, reason = "serde passes `article` by reference")]
 
+use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::finding::{Evidence, Step};
 use crate::explain::article::Article;
 use crate::explain::inspection::Inspection;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::strings::contains_word;
+use porthole_base::strings::contains_word;
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;

@@ -14,16 +14,17 @@ mod kube_apiserver;
 mod kube_controller_manager;
 mod kubelet;
 
-use crate::base::i18n::Text;
-use crate::base::order::SharedSort;
-use crate::base::span::Seen;
+use porthole_base::i18n::Text;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Seen;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::facts::removals::flag_removed;
 use crate::diagnose::result::finding::Evidence;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::{Flag, Opinion};
 use crate::explain::flags::table::Table;
-use crate::{phrase, text};
 
 // One `Table` for each YAML file in `flags/tables`, named after the file.
 include!(concat!(env!("OUT_DIR"), "/flags.rs"));

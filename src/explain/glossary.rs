@@ -9,9 +9,9 @@
 //! - the release since which a kind is deprecated: the warning that the API server sends with it;
 //! - terms: kubernetes/website content/en/docs/reference/glossary, and content/zh-cn for their Chinese names.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
-use crate::text;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::text;
 
 /// The entries of `glossary.yaml`: category, words separated by commas, and definition.
 static ENTRIES: &[(TermKind, &str, Text)] = include!(concat!(env!("OUT_DIR"), "/glossary.rs"));

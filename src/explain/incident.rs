@@ -11,11 +11,11 @@ mod way;
 
 use std::collections::BTreeSet;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
 use crate::diagnose::result::finding::{Finding, Severity, Step};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;

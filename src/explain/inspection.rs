@@ -1,9 +1,9 @@
 //! The facts, events, logs and source lines of a selected part, as the inspector lists them.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 

@@ -1,9 +1,8 @@
 //! The path of a command or a request through one cluster: the parts that it passes, and one arrow for each step.
 
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::text;
 use serde::{Deserialize, Serialize};
-
-use crate::base::i18n::{Phrase, Text};
-use crate::text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Subject {

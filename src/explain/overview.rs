@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::span::{Seen, Span};
+use porthole_base::text;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Role};
 use crate::model::hosting::hosting;
 use crate::model::products;
 use crate::model::records::drawn_role;
-use crate::text;
 
 /// One fact.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,7 +68,7 @@ pub(crate) fn properties(cluster: &Cluster) -> Vec<Fact> {
     facts.extend(installed(cluster, text!("Ingress", "Ingress"), Role::Ingress));
     facts.extend(installed(cluster, text!("Storage", "存储"), Role::Storage));
     if let Some(now) = &cluster.now {
-        let stamp = crate::phrase!("{stamp} or later", "{stamp} 或更晚", stamp = now.value.utc());
+        let stamp = porthole_base::phrase!("{stamp} or later", "{stamp} 或更晚", stamp = now.value.utc());
         facts.push(read(text!("Captured", "文本时间"), stamp, Some(now.span)));
     }
     // Controllers rewrite annotations all the time.

@@ -19,14 +19,15 @@ mod section;
 mod sentences;
 mod tone;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::text;
+
 use crate::explain::explanation::Explanation;
 use crate::explain::panel::draft::Draft;
 use crate::model::part::PartId;
 use crate::report::Report;
 use crate::report::excerpt::is_excerpt;
-use crate::text;
 
 /// Explains a part of a report. A part that the report does not have is explained as unknown.
 pub fn explain(report: &Report, part: &PartId) -> Explanation {

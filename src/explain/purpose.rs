@@ -1,13 +1,14 @@
 //! One sentence on what a part of a cluster is for, from its record or from `purposes.yaml`.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
-use crate::base::sentences::sentences;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::sentences::sentences;
+
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
 use crate::model::records::{custom_kinds, record};
-use crate::phrase;
 
 /// Names separated by spaces, their purpose, and what fails without them.
 static PURPOSES: &[(&str, Text, Option<Text>)] = include!(concat!(env!("OUT_DIR"), "/purposes.rs"));

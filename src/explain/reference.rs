@@ -6,10 +6,12 @@ pub mod terms;
 use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::strings::contains_word;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::strings::contains_word;
+use porthole_base::{phrase, text};
+
 use crate::catalogue::{Circumstances, find};
 use crate::diagnose::render::entry::texts;
 use crate::diagnose::rules::RULES;
@@ -19,7 +21,6 @@ use crate::explain::flags::every_flag;
 use crate::explain::glossary::{TermKind, entries};
 use crate::model::graph::edit_distance;
 use crate::model::records::records;
-use crate::{phrase, text};
 
 /// Number of words of a query that are looked up one by one.
 const MAX_QUERY_WORDS: usize = 12;

@@ -1,10 +1,11 @@
 //! Display names for the core's enums, and durations in words.
 
-use crate::base::i18n::{Phrase, Text, thousands};
+use porthole_base::i18n::{Phrase, Text, thousands};
+use porthole_base::{phrase, text};
+
 use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::Section;
-use crate::{phrase, text};
 
 /// A component's role in the cluster.
 pub const fn role(role: Role) -> Text {

@@ -1,7 +1,7 @@
 //! The "About" texts, shared by the page and the terminal program.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 /// The heading, and the label of the button that opens it.
 pub const HEADING: Text = text!("About Porthole", "关于 Porthole");

@@ -1,10 +1,12 @@
 //! The text of diagram captions, in both languages.
 
-use crate::base::i18n::{Lang, Phrase, Text, thousands};
-use crate::base::kind::Kind;
-use crate::base::strings::truncate;
-use crate::base::time::{Stamp, age};
-use crate::base::visible::reveal_for_page;
+use porthole_base::i18n::{Lang, Phrase, Text, thousands};
+use porthole_base::kind::Kind;
+use porthole_base::strings::truncate;
+use porthole_base::time::{Stamp, age};
+use porthole_base::visible::reveal_for_page;
+use porthole_base::{phrase, text};
+
 use crate::explain::words::{ago, happened};
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::measure::SIGN_CHARS;
@@ -13,7 +15,6 @@ use crate::layout::scene::{Caption, Fineness};
 use crate::model::part::Section;
 use crate::model::products;
 use crate::model::records::record;
-use crate::{phrase, text};
 
 /// A caption in the user's language, with hidden characters made visible.
 pub fn caption_text(caption: &Caption, lang: Lang) -> String {

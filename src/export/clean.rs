@@ -1,6 +1,6 @@
 //! Makes pasted text harmless for a terminal, an issue or a chat.
 
-use crate::base::visible;
+use porthole_base::visible;
 
 /// A line of at most `limit` characters. Control characters and marks that reorder or hide text become visible, tabs and line breaks become
 /// spaces, and `…` marks a cut.

@@ -1,6 +1,9 @@
 //! [`Comparison`] → [`Block`]s in one language: the most important change, the incidents, then the objects, with lines of both texts.
 
-use crate::base::i18n::{Lang, Phrase, Text};
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::phrase;
+use porthole_base::text;
+
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend};
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::result::finding::Evidence;
@@ -9,8 +12,6 @@ use crate::export::composer::{Composer, MAX_PROSE_CHARS};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::export::words;
-use crate::phrase;
-use crate::text;
 
 /// How much of a comparison is written.
 #[derive(Clone, Copy)]

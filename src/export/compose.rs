@@ -13,7 +13,9 @@ pub mod summary;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::base::i18n::{Lang, Phrase, Text};
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::phrase;
+
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::dismissal::Dismissed;
 use crate::diagnose::result::finding::{Evidence, Finding, Step};
@@ -32,7 +34,6 @@ use crate::export::words;
 use crate::model::change::Change;
 use crate::model::cluster::Cluster;
 use crate::model::products;
-use crate::phrase;
 use crate::report::excerpt::{Totals, is_excerpt};
 use crate::report::is_complaint;
 use crate::report::{Report, stop_notices};

@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::base::i18n::{Lang, Phrase, Text};
-use crate::base::span::Span;
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::render::quote::shorten_quote;
 use crate::diagnose::result::finding::{Finding, Place, Step};
 use crate::diagnose::views::search::Search;
@@ -12,7 +14,6 @@ use crate::export::diff::{Hunk, hunks};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::export::words;
-use crate::phrase;
 use crate::report::SourceReport;
 use crate::report::outputs::Outputs;
 

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::result::finding::Finding;
 use crate::export::line::{Line, Quote};
 

@@ -1,7 +1,8 @@
 //! [`Scene`] → a draw.io document with the same geometry; every part can be moved. Labels are plain text (no style has `html=1`), so that
 //! names cannot contain markup.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::outline::{CaptionText, Look, Outline, lines, shape_look};
 use crate::export::xml::xml;
 use crate::layout::geometry::{Point, Rect};

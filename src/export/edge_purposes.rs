@@ -1,11 +1,12 @@
 //! Describes the edges of a diagram: which component connects to which, why, and on which port.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+use porthole_base::text;
+
 use crate::export::captions::caption_text;
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Caption, Edge, Health, Part, Scene};
 use crate::model::part::PartId;
-use crate::text;
 
 /// The full description of an edge; `None` if it only shows grouping.
 pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {

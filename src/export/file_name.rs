@@ -1,6 +1,6 @@
 //! Names of exported files.
 
-use crate::base::visible::hides;
+use porthole_base::visible::hides;
 
 /// Longest cluster name in a file name.
 const MAX_NAME_CHARS: usize = 60;

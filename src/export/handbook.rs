@@ -1,13 +1,14 @@
 //! Answers of `porthole rules` and `porthole explain`: rules, articles, glossary and flags.
 
-use crate::base::i18n::{Lang, Text};
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Lang, Text};
+use porthole_base::order::SharedSort;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::definition::Rule;
 use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{CHECK, SHOWN_BY, WITHOUT, entry, needs};
 use crate::explain::reference::topics;
 use crate::export::document::Block;
-use crate::{phrase, text};
 
 const RULE_LIST: Text = text!("What Porthole checks", "Porthole 检查的问题");
 const RULES_ARE: Text = text!(

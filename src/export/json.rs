@@ -5,8 +5,9 @@ pub(crate) mod handbook;
 mod observations;
 mod schema;
 
-use crate::base::i18n::Lang;
-use crate::base::span::Seen;
+use porthole_base::i18n::Lang;
+use porthole_base::span::Seen;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Evidence, Finding, Place, Step};
 use crate::diagnose::result::verdict::Verdict;
@@ -205,7 +206,7 @@ fn evidence<'a>(it: &'a Evidence, lang: Lang, quote: Quote<'_>) -> EvidenceJson<
 
 /// Incidents of one cluster; `before` counts the findings of earlier clusters.
 fn incidents(diagnosis: &Diagnosis, before: usize, cluster: Option<usize>, lang: Lang) -> Vec<IncidentJson<'_>> {
-    fn all(phrases: &[crate::base::i18n::Phrase], lang: Lang) -> Vec<&str> {
+    fn all(phrases: &[porthole_base::i18n::Phrase], lang: Lang) -> Vec<&str> {
         phrases.iter().map(|it| it.get(lang)).collect()
     }
     diagnosis

@@ -1,8 +1,7 @@
 //! JSON as text that is safe to print in a terminal.
 
+use porthole_base::visible::hides;
 use serde::Serialize;
-
-use crate::base::visible::hides;
 
 /// Indented JSON with a final newline. Characters that control a terminal or hide text are escaped, so the values stay exact.
 pub fn json_text(value: &impl Serialize) -> serde_json::Result<String> {

@@ -1,11 +1,12 @@
 //! The guided lesson and the worksheet as blocks, for a terminal or a printer.
 
-use crate::base::i18n::{Lang, Phrase, Text};
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::diagnose::result::finding::{Evidence, Place};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::teach::lesson::{Question, Step};
-use crate::{phrase, text};
 
 const LESSON: Text = text!("The lesson", "课程");
 const SHEET: Text = text!("Worksheet", "练习题");

@@ -1,6 +1,6 @@
 //! A quoted line of the user's text.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
 
 /// The line at which a span begins.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! [`Block`]s → Markdown for an issue or a chat. Pasted text is escaped: it cannot create a tag, link, mention or code block.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::words;
 

@@ -1,7 +1,8 @@
 //! [`Scene`] → a Mermaid flowchart for an issue, a wiki or a README. Mermaid does the layout; nesting, connections and health are kept.
 
-use crate::base::i18n::Lang;
-use crate::base::visible::reveal_hidden;
+use porthole_base::i18n::Lang;
+use porthole_base::visible::reveal_hidden;
+
 use crate::export::outline::{CaptionText, Look, Outline, lines, shape_look};
 use crate::layout::scene::{Health, Part, Scene, Shape};
 

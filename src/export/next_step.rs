@@ -8,7 +8,8 @@
 //! | That a step was refused or failed | A narrower command, or the step after it |
 //! | All of these, and no cause | None |
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::finding::{Confidence, Finding, Step};
 use crate::diagnose::result::incident::Incident;

@@ -1,8 +1,9 @@
 //! The parts of a scene with their nesting and text, shared by the Mermaid and draw.io exporters.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+use porthole_base::phrase;
+
 use crate::layout::scene::{Caption, Drawn, Face, Format, Health, Part, Scene, Shape};
-use crate::phrase;
 
 /// Renders a caption as text.
 pub type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;

@@ -1,9 +1,10 @@
 //! The sections of an incident that is no longer open, for the page, the terminal, Markdown and the copied summary.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::text;
+
 use crate::diagnose::recovery::{PastIncident, State};
 use crate::diagnose::result::finding::{Evidence, Finding};
-use crate::text;
 
 pub(crate) struct Section<'a> {
     pub label: Text,

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
-use crate::base::strings::MASK;
+use porthole_base::span::Span;
+use porthole_base::strings::MASK;
+
 use crate::diagnose::render::essentials::{MAX_PROOF_BYTES, shorten_proof};
 use crate::diagnose::render::quote::{shorten_quote, without_padding};
 use crate::diagnose::result::edit::Edit;

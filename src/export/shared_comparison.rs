@@ -1,7 +1,9 @@
 //! Shares both sides of a comparison, so that its recipient gets the same changes.
 
-use crate::base::i18n::Lang;
-use crate::base::span::Span;
+use porthole_base::i18n::Lang;
+use porthole_base::span::Span;
+use porthole_base::text;
+
 use crate::compare::compare;
 use crate::export::compared::compose_comparison;
 use crate::export::document::Block;
@@ -11,7 +13,6 @@ use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::Contents;
 use crate::report::Report;
 use crate::session::Session;
-use crate::text;
 
 /// The lines of the notes that hold the second side, as a link's payload, and the user's choice of the order. Earlier releases skip them.
 const SECOND_SIDE: &str = "\ncompared\t";

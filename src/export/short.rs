@@ -2,8 +2,10 @@
 
 use std::borrow::Cow;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::text;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Evidence, Finding, Severity};
 use crate::diagnose::result::fix::Fix;
@@ -14,7 +16,6 @@ use crate::diagnose::views::glance;
 use crate::export::next_step::{NextStep, is_bare_symptom};
 use crate::export::words;
 use crate::model::identity::WorkloadId;
-use crate::text;
 
 pub(crate) struct ShortAnswer<'a> {
     pub root: &'a Finding,

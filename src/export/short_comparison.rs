@@ -1,6 +1,7 @@
 //! A comparison at the length of the short report.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::compare::comparison::Comparison;
 use crate::export::compared::{Limits, compose_within};
 use crate::export::composer::Composer;

@@ -1,6 +1,8 @@
 //! The short form of an incident as plain lines, for the incident channel.
 
-use crate::base::i18n::{Lang, Phrase, Text};
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::diagnose::command::complete::CHANGES_MARK;
 use crate::diagnose::recovery::PastIncident;
 use crate::diagnose::result::finding::{Finding, Place, Step, node_in_words};
@@ -16,7 +18,6 @@ use crate::export::short::{ShortAnswer, confidence_label};
 use crate::export::words;
 use crate::report::outputs::Outputs;
 use crate::report::{Report, stop_notices};
-use crate::{phrase, text};
 
 /// Longer lines are truncated.
 const MAX_LINE_CHARS: usize = 300;

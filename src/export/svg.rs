@@ -21,7 +21,8 @@ mod symbols;
 pub mod timeline;
 pub mod tree;
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::{content, is_ground, part_classes};

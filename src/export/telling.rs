@@ -1,8 +1,9 @@
 //! Highlights the significant words of a quoted line, and shortens long lines around them.
 
-use crate::base::failure::{Strength, phrases_in};
-use crate::base::order::SharedSort;
 use std::ops::Range;
+
+use porthole_base::failure::{Strength, phrases_in};
+use porthole_base::order::SharedSort;
 
 /// Suffixes of words that indicate an unhealthy state.
 const STATES: &[&str] = &[

@@ -1,6 +1,7 @@
 //! [`Block`]s → wrapped text for a terminal. Each piece has a tone, which the terminal program maps to a colour.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::diagnose::render::quote::without_padding;
 use crate::diagnose::result::finding::Severity;
 use crate::export::document::{Block, Command, Quotation};

@@ -1,15 +1,15 @@
 //! Failure simulations as blocks and as JSON.
 
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::{phrase, text};
 use serde_json::{Value, json};
 
-use crate::base::i18n::{Lang, Phrase, Text};
 use crate::diagnose::result::finding::Step;
 use crate::export::composer::command;
 use crate::export::document::Block;
 use crate::whatif::failure::Failure;
 use crate::whatif::ranking::Point;
 use crate::whatif::{Course, Fate, Loss, Moment};
-use crate::{phrase, text};
 
 /// Maximum number of single points of failure listed.
 const MAX_POINTS: usize = 12;

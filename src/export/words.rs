@@ -1,9 +1,10 @@
 //! Labels and headings shared by the page and the terminal report.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::diagnose::result::finding::{Confidence, Severity};
 pub use crate::diagnose::result::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
-use crate::{phrase, text};
 
 /// The word for a severity.
 pub const fn severity(severity: Severity) -> Text {

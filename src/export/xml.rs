@@ -1,6 +1,6 @@
 //! Escapes text for XML content and attributes.
 
-use crate::base::visible::reveal_hidden;
+use porthole_base::visible::reveal_hidden;
 
 /// The escaped text. Hidden characters, also those that XML does not allow, become visible.
 pub fn xml(text: &str) -> String {

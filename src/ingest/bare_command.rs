@@ -1,6 +1,7 @@
 //! Commands that people write above their output without a prompt.
 
-use crate::base::command_line::CommandLine;
+use porthole_base::command_line::CommandLine;
+
 use crate::ingest::command::{find_tool, is_tool_command};
 
 /// The marks around such a command.

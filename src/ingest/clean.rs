@@ -1,8 +1,8 @@
 //! One line as a terminal would show it: without escape codes, unusual spaces, quote marks, frames and other programs' changes.
 
 use memchr::{memchr_iter, memchr3_iter};
+use porthole_base::scan;
 
-use crate::base::scan;
 use crate::ingest::viewer_prefix::{ViewerPrefix, expanded};
 use crate::ingest::white_space::is_unicode_space;
 

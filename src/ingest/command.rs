@@ -1,11 +1,11 @@
 //! Finds commands in a text. `base::command_line` parses them.
 
-use crate::base::command_line::clients::begins_with_client;
-pub use crate::base::command_line::clients::{is_tool, is_wrapper, program};
-use crate::base::command_line::main_command;
-pub use crate::base::command_line::options::takes_value;
-use crate::base::shell;
-use crate::base::span::Span;
+use porthole_base::command_line::clients::begins_with_client;
+pub use porthole_base::command_line::clients::{is_tool, is_wrapper, program};
+use porthole_base::command_line::main_command;
+pub use porthole_base::command_line::options::takes_value;
+use porthole_base::shell;
+use porthole_base::span::Span;
 
 /// Longer lines are not split into several commands.
 const MAX_COMMAND_LEN: usize = 1_000;

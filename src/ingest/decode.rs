@@ -4,13 +4,14 @@
 mod narrow;
 mod wide;
 
-use crate::base::i18n::Phrase;
-use crate::base::scan;
-use crate::ingest::magic::magic;
-use crate::phrase;
 use narrow::Narrow;
 pub(crate) use narrow::is_gb18030;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::scan;
 use wide::{NarrowEnd, Order};
+
+use crate::ingest::magic::magic;
 
 /// The encoding with which a text begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

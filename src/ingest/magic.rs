@@ -1,7 +1,7 @@
 //! Detects files that are not text by their first bytes.
 
-use crate::base::i18n::Phrase;
-use crate::phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 
 /// What a file is and what to do instead, if it is an image, an archive or a document.
 pub fn magic(bytes: &[u8]) -> Option<Phrase> {

@@ -1,7 +1,8 @@
 //! Recognises shell prompts, after which a typed command begins.
 
-use crate::base::command_line::clients::NETWORK_CLIENTS;
-use crate::base::scan;
+use porthole_base::command_line::clients::NETWORK_CLIENTS;
+use porthole_base::scan;
+
 use crate::ingest::bare_command::{MARKS, find_bare_command, is_other_command};
 use crate::ingest::command::is_compound_with_tool;
 use crate::ingest::command::{find_tool, is_tool_command};

@@ -15,7 +15,8 @@ mod wrapped;
 
 use std::borrow::Cow;
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::ingest::clean::indent;
 use crate::ingest::repair::section::{Form, next_section};
 use crate::ingest::viewer_prefix::ViewerPrefix;

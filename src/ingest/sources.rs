@@ -2,8 +2,9 @@
 
 use std::cell::OnceCell;
 
-use crate::base::i18n::Phrase;
-use crate::base::tree::bytes::Digest;
+use porthole_base::i18n::Phrase;
+use porthole_base::tree::bytes::Digest;
+
 use crate::redact::hit::Found;
 
 /// The position of every `STEP`th line is stored; others are found from there.

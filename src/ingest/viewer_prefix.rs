@@ -2,7 +2,8 @@
 
 mod html;
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::ingest::clean::indent;
 use crate::ingest::line_prefix::LinePrefix;
 

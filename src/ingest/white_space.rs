@@ -1,7 +1,7 @@
 //! Makes the white space of a decoded text ASCII, so that readers of characters, readers of bytes and the search for secrets all agree on
 //! what a space is.
 
-use crate::base::scan;
+use porthole_base::scan;
 
 /// Characters that end lines in a text without line feeds.
 const OTHER_LINE_ENDS: [char; 5] = ['\r', '\u{b}', '\u{85}', '\u{2028}', '\u{2029}'];

@@ -6,9 +6,9 @@ use std::borrow::Cow;
 use std::io::Read;
 
 use memchr::memchr;
+use porthole_base::i18n::Phrase;
+use porthole_base::span::{SourceId, Span};
 
-use crate::base::i18n::Phrase;
-use crate::base::span::{SourceId, Span};
 use crate::ingest::clean::clean;
 use crate::ingest::decode::{Decoder, HEAD, MakeGb18030, sniff};
 use crate::ingest::repair::{FILLER, repair};

@@ -32,9 +32,10 @@ mod wires;
 
 use std::collections::BTreeSet;
 
+use porthole_base::order::{Set, SharedSort};
+use porthole_base::phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::order::{Set, SharedSort};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::counts::without_partial_counts;
@@ -51,7 +52,6 @@ use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::{Caption, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::phrase;
 use crate::report::Report;
 
 /// The minimum layout width, in CSS pixels.

@@ -4,6 +4,8 @@ mod states;
 
 use std::sync::{Arc, OnceLock};
 
+use porthole_base::phrase;
+
 use crate::diagnose::result::diagnosis::ByObject;
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::states::{PodState, PodStates};
@@ -13,7 +15,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::topology::Presence;
-use crate::phrase;
 use crate::report::Report;
 use crate::report::excerpt::is_excerpt;
 

@@ -2,7 +2,8 @@
 //! common sans-serif font. For captions whose text is chosen by the painter, a fixed width is reserved, and a test checks it against that
 //! text.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::layout::scene::{Caption, Fineness};
 use crate::model::moment::MomentKind;
 use crate::model::products;

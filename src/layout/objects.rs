@@ -1,6 +1,7 @@
 //! What pictures show of objects other than pods: ready pods, controllers, images. The fields are read from any output format.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::scene::Health;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;

@@ -4,12 +4,12 @@ mod caption;
 pub(crate) mod face;
 mod setting;
 
+use porthole_base::kind::Kind;
+use serde::{Deserialize, Serialize};
+
 pub use self::caption::{Caption, Fineness};
 pub(crate) use self::face::{Face, Format, Head, Symbol};
 pub(crate) use self::setting::{Figure, Setting};
-use serde::{Deserialize, Serialize};
-
-use crate::base::kind::Kind;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;

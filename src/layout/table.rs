@@ -6,10 +6,10 @@ mod sort;
 
 use std::collections::BTreeSet;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::layout::health::Ranked;
 use crate::layout::scene::Health;
 use crate::layout::table::cells::{Item, columns, item, items, kinds};

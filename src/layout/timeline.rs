@@ -7,7 +7,8 @@ mod marks;
 mod signs;
 pub(crate) mod strip;
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::layout::canvas::{Canvas, MARGIN};
 use crate::layout::card::Card;
 use crate::layout::geometry::Rect;

@@ -4,11 +4,11 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
-use crate::base::strings::truncate;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::incident::Incident;
 use crate::ingest::link_format::Payload;

@@ -1,6 +1,7 @@
 //! A text that may be shared, with the diagnosis that its recipient will get.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::ingest::link_format::Payload;
 use crate::link::contents::{NAME, PREFIX};
 use crate::link::notes::Notes;

@@ -9,7 +9,8 @@ mod spread;
 
 use std::borrow::Cow;
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::ingest::link_format::named::Named;
 use crate::link::contents::PREFIX;
 use crate::link::draft::Place;

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use crate::base::strings::{MASK, WITHHELD};
+use porthole_base::strings::{MASK, WITHHELD};
+
 use crate::diagnose::facts::api_fields::{Shape, every_field};
 use crate::model::cluster::Cluster;
 use crate::model::spec::Node;

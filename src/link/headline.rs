@@ -1,7 +1,8 @@
 //! The headline in a link's address, which `packaging/boot/loading.js` shows while the page loads.
 
-use crate::base::i18n::Lang;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Lang;
+use porthole_base::strings::truncate;
+
 use crate::ingest::link_format::{Payload, letters};
 use crate::link::cover::Cover;
 use crate::link::{COMFORTABLE, opened};

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::diagnose::result::finding::Finding;
 use crate::link::facts::field_type;
 use crate::link::quotes::Quote;

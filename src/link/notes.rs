@@ -1,8 +1,9 @@
 //! The notes of a payload: corrections, dismissals and the selected cluster, as tab-separated lines. Unknown lines are skipped, so that
 //! later versions can add more.
 
-use crate::base::kind::Kind;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::excerpt::Moved;
 use crate::model::object_ref::ObjectRef;

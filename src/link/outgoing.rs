@@ -8,8 +8,9 @@ mod review;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::result::verdict::Verdict;
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;

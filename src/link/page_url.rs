@@ -1,7 +1,7 @@
 //! The address of a team's hosted page, which turns a fragment into a whole link.
 
-use crate::base::i18n::Phrase;
-use crate::phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 
 /// The address without its fragment, or what was expected instead.
 pub fn page_url(typed: &str) -> Result<String, Phrase> {

@@ -8,12 +8,13 @@ mod tables;
 
 use std::collections::BTreeMap;
 
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::order::SharedSort;
+use porthole_base::shell::{self, Token};
+use porthole_base::strings::{LEFT_OUT, MASK, is_generated};
+use porthole_base::{phrase, text};
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::order::SharedSort;
-use crate::base::shell::{self, Token};
-use crate::base::strings::{LEFT_OUT, MASK, is_generated};
 use crate::link::excerpt::is_prompt;
 use crate::link::facts::Facts;
 use crate::link::reduce::Edit;
@@ -21,7 +22,6 @@ use crate::link::reduce::objects::owners;
 use crate::link::reduce::outline::Outline;
 use crate::redact::replace_ranges;
 use crate::report::excerpt::FILTER;
-use crate::{phrase, text};
 
 /// One row of the list that the sender reviews. Repeats that differ only in their time or their pod are one row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

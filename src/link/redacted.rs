@@ -8,7 +8,8 @@ mod requests;
 
 use std::borrow::Cow;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::link::excerpt::{Filter, Visit};
 use crate::link::redacted::reduction::Reduction;
 use crate::redact::mask_text;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::parse::formats::alerts::Alert;

@@ -1,6 +1,7 @@
 //! Detects autoscalers that are held back by their maximum.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Other;
 use crate::model::quantity::milli;
 

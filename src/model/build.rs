@@ -54,9 +54,10 @@ mod uids;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use porthole_base::kind::{Kind, is_foreign};
+use porthole_base::order::Map;
+
 pub(crate) use self::roots::{Builders, Placement};
-use crate::base::kind::{Kind, is_foreign};
-use crate::base::order::Map;
 use crate::model::build::budget::Budget;
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed};

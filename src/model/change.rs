@@ -1,8 +1,9 @@
 //! Differences between two observations of an object.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Seen;
-use crate::base::strings::{LEFT_OUT, WITHHELD};
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Seen;
+use porthole_base::strings::{LEFT_OUT, WITHHELD};
+
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;

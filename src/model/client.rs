@@ -1,8 +1,9 @@
 //! How the user runs kubectl, so that a suggested command works as printed.
 
-use crate::base::command_line::clients::program;
-use crate::base::command_line::{CommandLine, main_command};
-use crate::base::shell_kind::Shell;
+use porthole_base::command_line::clients::program;
+use porthole_base::command_line::{CommandLine, main_command};
+use porthole_base::shell_kind::Shell;
+
 use crate::model::cluster::Cluster;
 use crate::model::failed_read::FailedRead;
 use crate::model::provenance::{Origin, Provenance};

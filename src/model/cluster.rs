@@ -1,11 +1,13 @@
 //! Everything that the text says about one cluster. Knows Kubernetes, not text.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::order::{self, Map};
-use crate::base::span::{Seen, Span};
-use crate::base::time::Stamp;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::order::{self, Map};
+use porthole_base::phrase;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::change::Change;
 use crate::model::component::{Certainty, Role};
 use crate::model::event::Event;
@@ -20,7 +22,6 @@ use crate::model::provenance::Provenance;
 use crate::model::scope::Scope;
 use crate::model::topology::Topology;
 pub use crate::parse::record::MessageClass;
-use crate::phrase;
 
 /// A cluster as the text shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

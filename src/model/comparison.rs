@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::order::equal_range;
-use crate::base::strings::WITHHELD;
+use porthole_base::kind::Kind;
+use porthole_base::order::equal_range;
+use porthole_base::strings::WITHHELD;
+
 use crate::model::cluster::Cluster;
 use crate::model::identity::whole_of;
 use crate::model::object_ref::ObjectRef;

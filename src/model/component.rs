@@ -1,8 +1,7 @@
 //! The role of a pod in its cluster, and how certain that is.
 
+use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
-
-use crate::base::i18n::Phrase;
 
 /// What a component does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

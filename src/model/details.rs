@@ -9,11 +9,12 @@ use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use porthole_base::order::Map;
+use porthole_base::span::{Seen, Span};
+use porthole_base::tree::{Place, Tree, Value, json};
+
 pub(crate) use self::shared_text::LastText;
 use self::shared_text::SharedText;
-use crate::base::order::Map;
-use crate::base::span::{Seen, Span};
-use crate::base::tree::{Place, Tree, Value, json};
 use crate::model::masking;
 use crate::parse::objects::json_text::{FILTER, Straight};
 use crate::parse::record::Places;

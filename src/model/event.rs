@@ -1,7 +1,8 @@
 //! An event. Fields that the text does not show are empty.
 
-use crate::base::span::Span;
-use crate::base::time::Stamp;
+use porthole_base::span::Span;
+use porthole_base::time::Stamp;
+
 use crate::model::object_ref::ObjectRef;
 
 /// An event from a list, a description or an API object.

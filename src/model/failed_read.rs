@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::model::graph::is_similar;
 use crate::model::provenance::Origin;

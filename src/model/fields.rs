@@ -3,11 +3,11 @@
 mod outdated;
 mod printed;
 
-pub(crate) use self::printed::{is_name_of, printed_names};
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::{Stamp, parse_age};
 
-use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
-use crate::base::time::{Stamp, parse_age};
+pub(crate) use self::printed::{is_name_of, printed_names};
 use crate::model::cluster::{Cluster, Other};
 
 /// A condition of an object.

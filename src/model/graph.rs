@@ -22,6 +22,11 @@ mod table;
 
 use std::collections::BTreeMap;
 
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::order::equal_range;
+use porthole_base::strings::MAX_PREFIX_LEN;
+
 pub(crate) use self::address::Address;
 pub(crate) use self::logged::{Listener, LoggedAddress};
 pub(crate) use self::names::LooseEnds;
@@ -29,10 +34,6 @@ pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port
 pub(crate) use self::reference::{Break, Reference, Relation, State};
 pub(crate) use self::routes::{RouteNames, backend_named, upstream_pod};
 pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::order::equal_range;
-use crate::base::strings::MAX_PREFIX_LEN;
 use crate::model::cluster::Cluster;
 use crate::model::identity::{controller, whole_of};
 use crate::model::lookups::Lookups;

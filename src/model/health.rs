@@ -1,8 +1,9 @@
 //! Whether an object is healthy now, from its own state and in whatever form it was pasted.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+use porthole_base::time::Stamp;
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

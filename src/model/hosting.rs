@@ -1,10 +1,11 @@
 //! Who runs a control plane whose pods are in no list.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::{Certainty, Role};
-use crate::phrase;
 
 /// The id and name of each service, and how the ids of the products that it installs begin.
 const SERVICES: [(&str, &str, &[&str]); 4] = [

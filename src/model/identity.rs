@@ -13,6 +13,9 @@ mod workload;
 use std::cmp::Ordering;
 use std::sync::OnceLock;
 
+use porthole_base::kind::Kind;
+use porthole_base::strings::{without_generated, without_minute};
+
 pub(crate) use self::backends::{Backends, backends, serves};
 pub(crate) use self::hosts::{is_same_host, node_of_host};
 pub(crate) use self::ids::without_ids;
@@ -20,8 +23,6 @@ use self::parent::parent_by_name;
 pub(crate) use self::parent::{KnownBy, Parent, are_siblings, parent_of};
 pub(crate) use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
 pub(crate) use self::workload::WorkloadId;
-use crate::base::kind::Kind;
-use crate::base::strings::{without_generated, without_minute};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

@@ -1,8 +1,9 @@
 //! Log lines grouped by their meaning: a message repeated a thousand times is one fact.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+use porthole_base::time::Stamp;
+
 use crate::catalogue::code_name::{self, CodeName};
 use crate::catalogue::{Circumstances, Meaning, chain};
 use crate::model::cluster::Cluster;

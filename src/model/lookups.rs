@@ -5,10 +5,11 @@ use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::order::equal_range;
-use crate::base::span::{Seen, SourceId, Span};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::order::equal_range;
+use porthole_base::span::{Seen, SourceId, Span};
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::event::Event;

@@ -1,8 +1,9 @@
 //! Masks secrets in the strings and fields of the model, whether they are read at once or extracted later.
 
-use crate::base::order::Map;
-use crate::base::order::SharedSort;
-use crate::base::span::Seen;
+use porthole_base::order::Map;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Seen;
+
 use crate::redact;
 use crate::redact::arguments::Arguments;
 

@@ -5,12 +5,12 @@ mod events;
 mod nodes;
 mod pods;
 
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+use porthole_base::time::Stamp;
 use serde::{Deserialize, Serialize};
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
-use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{Level, LogFact};
 use crate::model::object_ref::ObjectRef;

@@ -4,10 +4,11 @@
 
 use std::cmp::Ordering;
 
-use crate::base::span::Span;
-use crate::base::strings::has_random_end;
-use crate::base::time::duration::rounding_of_age;
-use crate::base::time::{DAY_SECS, Stamp};
+use porthole_base::span::Span;
+use porthole_base::strings::has_random_end;
+use porthole_base::time::duration::rounding_of_age;
+use porthole_base::time::{DAY_SECS, Stamp};
+
 use crate::model::node::Node;
 use crate::model::pod::Pod;
 

@@ -1,8 +1,9 @@
 //! A node. Fields that the text does not show are empty.
 
-use crate::base::order::{Map, Set};
-use crate::base::span::{Seen, Span};
-use crate::base::time::Stamp;
+use porthole_base::order::{Map, Set};
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Condition;
 

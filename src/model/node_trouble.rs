@@ -1,6 +1,7 @@
 //! Why a node is not Ready, by its condition, its taints, its kubelet's log and its network agent.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::log_fact::LogFact;

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
+use porthole_base::kind::Kind;
 use serde::{Deserialize, Serialize};
 
-use crate::base::kind::Kind;
 use crate::model::identity::WorkloadId;
 
 /// The placeholder for a pod whose name was not copied, as in the usage of kubectl (`kubectl logs POD`). Real names have no capitals.

@@ -1,8 +1,8 @@
 //! The parts of a cluster that pictures draw, the panel explains and links select.
 
+use porthole_base::time::Stamp;
 use serde::{Deserialize, Serialize};
 
-use crate::base::time::Stamp;
 use crate::model::object_ref::ObjectRef;
 
 /// A selectable part. In a link it is written as `node/worker-1`, `pod/kube-system/etcd-a`, `ghost/etcd/cp-3`, `quorum`.

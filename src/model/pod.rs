@@ -1,9 +1,10 @@
 //! A pod. Fields that the text does not show are empty.
 
-use crate::base::order::Map;
-use crate::base::pod_status::PodState;
-use crate::base::span::{Seen, Span};
-use crate::base::time::Stamp;
+use porthole_base::order::Map;
+use porthole_base::pod_status::PodState;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::component::{Placement, Recognised};
 use crate::model::details::Fields;
 use crate::model::event::Event;

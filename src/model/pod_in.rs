@@ -1,6 +1,7 @@
 //! Finds the pod named in a message, as written by the kubelet, the runtimes and the controllers.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::object_ref::ObjectRef;
 
 /// The first pod that a text names with its namespace.

@@ -1,7 +1,8 @@
 //! The pods of a cluster, in a sorted vector so that indices can refer to them by position. They are boxed because each takes nearly a
 //! kilobyte, and inserting would otherwise move hundreds of thousands of them.
 
-use crate::base::order::{Entries, Entry};
+use porthole_base::order::{Entries, Entry};
+
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 

@@ -2,7 +2,8 @@
 
 use std::sync::OnceLock;
 
-use crate::base::order::{self, Map};
+use porthole_base::order::{self, Map};
+
 use crate::model::component::{Placement, Role};
 use crate::model::product::Product;
 use crate::model::records::record;

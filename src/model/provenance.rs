@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::command_line::CommandLine;
-use crate::base::i18n::Text;
-use crate::base::shell_kind::Shell;
-use crate::base::span::{Seen, SourceId, Span};
-use crate::base::time::{Clock, Stamp};
+use porthole_base::command_line::CommandLine;
+use porthole_base::i18n::Text;
+use porthole_base::shell_kind::Shell;
+use porthole_base::span::{Seen, SourceId, Span};
+use porthole_base::text;
+use porthole_base::time::{Clock, Stamp};
+
 use crate::model::client::Client;
 use crate::model::cluster::Cluster;
 use crate::model::newer::Versions;
@@ -18,7 +20,6 @@ use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
 use crate::model::unjudged::Unjudged;
 use crate::parse::formats::alerts::Alert;
-use crate::text;
 
 /// The provenance of everything that was read about a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,14 +1,15 @@
 //! Recognises the product of a pod by its namespace, name and images. Looks at no other pod.
 
-use crate::base::i18n::Phrase;
-use crate::base::strings::{has_random_end, without_generated, without_ordinal};
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::strings::{has_random_end, without_generated, without_ordinal};
+
 use crate::model::application::is_system_namespace;
 use crate::model::component::{Certainty, Placement, Recognised, Role};
 use crate::model::pod::Pod;
 use crate::model::product::Product;
 use crate::model::products;
 use crate::model::records::record;
-use crate::phrase;
 
 /// Namespaces of the control plane's static pods: kubeadm and similar installers, and `OpenShift`.
 const CONTROL_PLANE_NAMESPACES: &[&str] =

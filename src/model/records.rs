@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use crate::base::i18n::Text;
-use crate::base::kind::stem_of;
-use crate::base::order::equal_range;
-use crate::base::strings::{without_generated, without_ordinal};
+use porthole_base::i18n::Text;
+use porthole_base::kind::stem_of;
+use porthole_base::order::equal_range;
+use porthole_base::strings::{without_generated, without_ordinal};
+
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::identity::runs_pods;

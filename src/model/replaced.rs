@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use crate::base::kind::Kind;
-use crate::base::pod_status::PodState;
-use crate::base::time::HOUR_SECS;
+use porthole_base::kind::Kind;
+use porthole_base::pod_status::PodState;
+use porthole_base::time::HOUR_SECS;
+
 use crate::model::cluster::Cluster;
 use crate::model::identity::{WorkloadId, whole_of};
 use crate::model::object_ref::ObjectRef;

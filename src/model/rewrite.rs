@@ -2,8 +2,9 @@
 
 use std::borrow::Cow;
 
-use crate::base::command_line::CommandLine;
-use crate::base::span::{Seen, Span};
+use porthole_base::command_line::CommandLine;
+use porthole_base::span::{Seen, Span};
+
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
 use crate::model::spec::{Content, Node};

@@ -5,9 +5,10 @@ pub(crate) mod template;
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::time::Stamp;
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};

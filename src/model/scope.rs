@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
 
 /// Which namespaces a list covers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,7 +1,8 @@
 //! Whether a Service has endpoints, from its description, its Endpoints and its `EndpointSlices`.
 
-use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 

@@ -6,12 +6,13 @@ mod pod;
 pub(crate) mod selector;
 mod service;
 
+use porthole_base::span::Span;
+use porthole_base::strings::{MASK, hash_of};
+
 pub(crate) use self::node::{Content, Node};
 pub(crate) use self::pod::ContainerPort;
 pub(crate) use self::selector::Selector;
 pub(crate) use self::service::ServicePort;
-use crate::base::span::Span;
-use crate::base::strings::{MASK, hash_of};
 use crate::model::object_ref::ObjectRef;
 pub(crate) use crate::redact::NOT_BASE64;
 
@@ -73,7 +74,7 @@ pub(crate) enum Form {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct SyntaxError {
     pub span: Span,
-    pub reason: crate::base::i18n::Phrase,
+    pub reason: porthole_base::i18n::Phrase,
 }
 
 /// What the reader noticed about the manifests as a whole.

@@ -5,8 +5,9 @@ mod reported_state;
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+
 use crate::catalogue::level::Level;
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::model::event::Event;

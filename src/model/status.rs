@@ -9,10 +9,11 @@ pub(crate) mod words;
 
 use std::cmp::Reverse;
 
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+use porthole_base::time::Stamp;
+
 pub(crate) use self::counts::{Count, WANTED};
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
-use crate::base::time::Stamp;
 use crate::model::cluster::Other;
 
 /// Settings with which a user stops an object, and their values.

@@ -4,9 +4,10 @@ use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use crate::base::order::equal_range;
-use crate::base::span::{Seen, SourceId, Span};
-use crate::base::time::Stamp;
+use porthole_base::order::equal_range;
+use porthole_base::span::{Seen, SourceId, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::cluster::Cluster;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! The control plane: which component runs on which node, and how etcd runs.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 

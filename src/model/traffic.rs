@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::base::span::Span;
-use crate::base::strings::hash_of;
-use crate::base::time::Clock;
+use porthole_base::span::Span;
+use porthole_base::strings::hash_of;
+use porthole_base::time::Clock;
+
 use crate::model::object_ref::ObjectRef;
 use crate::parse::log::access::Request;
 

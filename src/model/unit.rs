@@ -1,7 +1,8 @@
 //! The systemd units of each host, and what their reports add up to.
 
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+
 use crate::model::log_fact::LogFact;
 use crate::model::timing::Timing;
 use crate::parse::unit_report::UnitReport;

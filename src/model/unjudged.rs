@@ -1,6 +1,6 @@
 //! Something that the user chose to give, and that no format reads.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Unjudged {

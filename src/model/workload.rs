@@ -1,6 +1,7 @@
 //! Wanted and existing pods of a workload, and the result of a Job.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Other;
 
 /// The number of pods of a workload.

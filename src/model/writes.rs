@@ -1,8 +1,9 @@
 //! Who last wrote an object or a field, and when, according to its `managedFields`.
 
-use crate::base::order::Map;
-use crate::base::span::{Seen, Span};
-use crate::base::time::Stamp;
+use porthole_base::order::Map;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::cluster::Other;
 
 pub(super) const MANAGED_FIELDS: &str = "metadata.managedFields";

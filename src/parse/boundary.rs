@@ -4,7 +4,8 @@
 
 use std::collections::VecDeque;
 
-use crate::base::scan::skip_spaces;
+use porthole_base::scan::skip_spaces;
+
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::fence::is_fence;

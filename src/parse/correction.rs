@@ -1,8 +1,7 @@
 //! Corrections by the user. They take precedence over the text.
 
+use porthole_base::time::Stamp;
 use serde::{Deserialize, Serialize};
-
-use crate::base::time::Stamp;
 
 /// A correction. Empty fields are read from the text.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use porthole_base::command_line::CommandLine;
+use porthole_base::i18n::Phrase;
+use porthole_base::shell_kind::Shell;
+use porthole_base::span::Span;
+use porthole_base::time::Clock;
 use serde::{Deserialize, Serialize};
 
-use crate::base::command_line::CommandLine;
-use crate::base::i18n::Phrase;
-use crate::base::shell_kind::Shell;
-use crate::base::span::Span;
-use crate::base::time::Clock;
 use crate::ingest::window::{Lookahead, Window};
 use crate::parse::correction::CorrectedFields;
 use crate::parse::issue::Issue;

@@ -1,6 +1,7 @@
 //! Tables inside descriptions: conditions, events, the pods of a node.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::parse::formats::event_rows::is_typed_row;
 use crate::parse::outline::Field;
 use crate::parse::record::Cell;
@@ -116,7 +117,8 @@ impl<'a> InnerTable<'a> {
 
 #[cfg(test)]
 mod tests {
-    use crate::base::span::Span;
+    use porthole_base::span::Span;
+
     use crate::parse::outline::outline;
 
     #[test]

@@ -2,8 +2,8 @@
 
 pub(crate) mod damage;
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
 
 /// A problem with a line: what was expected there, and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]

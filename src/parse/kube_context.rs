@@ -5,10 +5,11 @@
 //! $ kubectl config set-context --current --namespace=shop
 //! ```
 
-use crate::base::command_line::CommandLine;
-use crate::base::command_line::effects::keeps_cluster;
-use crate::base::command_line::switch::Switch;
-use crate::base::kind::Kind;
+use porthole_base::command_line::CommandLine;
+use porthole_base::command_line::effects::keeps_cluster;
+use porthole_base::command_line::switch::Switch;
+use porthole_base::kind::Kind;
+
 use crate::ingest::command::Command;
 use crate::parse::cell::is_name;
 use crate::parse::kubectl_command::KubectlCommand;
@@ -153,8 +154,9 @@ pub fn command_of_k9s_screen(line: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::span::Span;
+
     use super::*;
-    use crate::base::span::Span;
 
     #[test]
     fn titles_of_screens() {

@@ -1,7 +1,8 @@
 //! What a command asks kubectl for: the resources, their namespace and their cluster.
 
-use crate::base::command_line::{CommandLine, LOG_VIEWERS, without_pod_kind};
-use crate::base::kind::Kind;
+use porthole_base::command_line::{CommandLine, LOG_VIEWERS, without_pod_kind};
+use porthole_base::kind::Kind;
+
 use crate::ingest::command::{Command, is_tool};
 use crate::parse::cell::is_name;
 
@@ -216,8 +217,9 @@ fn only_filter(line: &CommandLine) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::span::Span;
+
     use super::*;
-    use crate::base::span::Span;
 
     fn parsed(typed: &str) -> KubectlCommand {
         KubectlCommand::parse(&Command::parse(typed, Span::default()))

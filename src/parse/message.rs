@@ -1,8 +1,9 @@
 //! The meaning of kubectl messages, from fixed words of kubectl, client-go and Go's network library.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::parse::record::MessageClass;
-use crate::phrase;
 
 /// Begins the line that a collection has in place of the output of a command that was stopped or skipped.
 pub(crate) const NOT_COLLECTED: &str = "porthole: not collected: ";

@@ -1,6 +1,6 @@
 //! The outline that `kubectl describe` prints: keys with values, nested by indentation. Unknown keys are kept.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
 
 /// A line of an outline with its children.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

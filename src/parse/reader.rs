@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::base::command_line::CommandLine;
-use crate::base::shell_kind::Shell;
-use crate::base::span::Span;
+use porthole_base::command_line::CommandLine;
+use porthole_base::phrase;
+use porthole_base::shell_kind::Shell;
+use porthole_base::span::Span;
+
 use crate::catalogue::complaint::speaks_of_trouble;
 use crate::ingest::clean::indent;
 use crate::ingest::command::Command;
@@ -24,7 +26,6 @@ use crate::parse::record::Record;
 use crate::parse::skim::Skim;
 use crate::parse::talk::is_talk;
 use crate::parse::unrecognised::Unrecognised;
-use crate::phrase;
 
 /// Longest command that someone would type.
 const MAX_COMMAND_LEN: usize = 250;

@@ -1,11 +1,11 @@
 //! The records that formats yield: rows, described objects, API objects, messages. They use the words of kubectl and borrow from the
 //! text, so the receiver copies what it needs.
 
-use crate::base::tree::{Place, Value};
-use crate::parse::formats::alerts::Alert;
+use porthole_base::span::{Seen, Span};
+use porthole_base::tree::{Place, Value};
 
-use crate::base::span::{Seen, Span};
 pub use crate::catalogue::level::Level;
+use crate::parse::formats::alerts::Alert;
 use crate::parse::outline::Field;
 
 /// The conditions of a node, besides Ready, that a row may have as columns of the same name.
@@ -319,7 +319,7 @@ pub struct LogLine<'a> {
     pub signature: &'static str,
     pub level: Level,
     /// Its time, if the line has one.
-    pub at: Option<crate::base::time::Stamp>,
+    pub at: Option<porthole_base::time::Stamp>,
     /// The message, without time and level.
     pub message: &'a str,
     pub span: Span,

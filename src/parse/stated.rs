@@ -1,6 +1,7 @@
 //! A fault that an output shows in its cells or its form, not in words that the catalogue could match.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::parse::format::Sink;
 use crate::parse::log::said::truncate;
 use crate::parse::record::{Level, LogLine, LogOf, Record};

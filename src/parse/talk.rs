@@ -1,6 +1,7 @@
 //! Lines that a person has put between outputs.
 
-use crate::base::failure::{Strength, has_phrase};
+use porthole_base::failure::{Strength, has_phrase};
+
 use crate::catalogue::complaint::is_of_people;
 use crate::parse::log::begin::is_prose;
 use crate::parse::log::shapes::line;

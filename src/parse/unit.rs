@@ -1,7 +1,8 @@
 //! What systemd reports about its units, in `systemctl` and in the journal. The vocabulary is closed.
 //! Source: systemd, `src/basic/unit-def.c`, `src/core/service.c` and `src/core/job.c`.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::parse::format::{Context, Sink};
 use crate::parse::unit_report::{UnitReport, UnitState};
 

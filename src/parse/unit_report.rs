@@ -1,6 +1,6 @@
 //! The states of systemd units, as the parser reports them to a sink.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
 
 /// A state of a unit, or an event in its life.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

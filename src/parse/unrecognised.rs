@@ -1,14 +1,15 @@
 //! Lines that no format recognises. They are always shown, with what was expected.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, MatchCertainty, Part};
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::{damaged_row, resembles_row, shows_failure, unused_failure};
 use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::talk::{is_complaint, is_written_by_person};
-use crate::phrase;
 
 /// How many lines of a part are reported one by one.
 const MAX_ISSUES: usize = 5;

@@ -4,9 +4,9 @@ mod camel_case;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::order::SharedSort;
 use serde::{Deserialize, Serialize};
 
-use crate::base::order::SharedSort;
 use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
 

@@ -1,10 +1,10 @@
 //! Kinds of secrets, their locations and their counts.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
-use crate::phrase;
 use crate::redact::MASK;
 
 /// The kind of a secret.

@@ -1,7 +1,7 @@
 //! Secrets in JSON, whether a line holds one pair or a whole list, also in JSON that is a string of other JSON.
 
-use crate::base::tree::bytes::pass_strings;
 use memchr::memchr_iter;
+use porthole_base::tree::bytes::pass_strings;
 
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Found, Secret};

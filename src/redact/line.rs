@@ -1,8 +1,9 @@
 //! Classifies lines for masking.
 
-use crate::base::command_line::CommandLine;
-use crate::base::command_line::clients::find_client;
-use crate::base::strings::contains_word;
+use porthole_base::command_line::CommandLine;
+use porthole_base::command_line::clients::find_client;
+use porthole_base::strings::contains_word;
+
 use crate::redact::keys::{Collection, collection, secret_of_key};
 use crate::redact::words::extent;
 

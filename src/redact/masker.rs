@@ -4,7 +4,8 @@ mod area;
 
 use std::borrow::Cow;
 
-use crate::base::command_line::clients::{begins_with_client, find_client};
+use porthole_base::command_line::clients::{begins_with_client, find_client};
+
 use crate::redact::columns::{Columns, has_named_columns};
 use crate::redact::hit::{Finds, Found, Secret, tidy};
 use crate::redact::json::{Json, resolve};

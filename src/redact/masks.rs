@@ -1,8 +1,10 @@
 //! Text that the user has chosen to mask, beyond the secrets that are recognised.
 
-use crate::base::order::SharedSort;
-use crate::redact::replace_ranges;
 use std::borrow::Cow;
+
+use porthole_base::order::SharedSort;
+
+use crate::redact::replace_ranges;
 
 /// Strings to mask. Each is replaced by a word that is also valid as a name (`masked1`, `masked2`, …), so that the text stays readable for
 /// the parser and different objects keep different names.

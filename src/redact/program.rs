@@ -1,6 +1,6 @@
 //! Programs that take a password in a short flag.
 
-use crate::base::tree::needles::Needles;
+use porthole_base::tree::needles::Needles;
 
 /// A program and its flags.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! Secrets that are recognised by their shape, in any context.
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::random::is_random;
 use crate::redact::url;

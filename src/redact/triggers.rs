@@ -1,7 +1,7 @@
 //! A prefilter for secrets. Nearly every line lacks these trigger words and is skipped at the speed of a substring search.
 
-use crate::base::tree::needles::Needles;
 use memchr::{memchr, memchr2_iter};
+use porthole_base::tree::needles::Needles;
 
 /// A secret is only found on or below a line with one of these words, `@` or `pw`. Each has at least four bytes; case is ignored.
 #[rustfmt::skip]

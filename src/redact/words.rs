@@ -1,8 +1,7 @@
 //! Finds words and values in unstructured text, and distinguishes them from prose.
 
 use memchr::memchr2_iter;
-
-use crate::base::shell;
+use porthole_base::shell;
 
 /// The extent of a value: between its quotes, which may be escaped, or else up to whitespace or a delimiter.
 pub(super) fn extent(text: &str, at: usize) -> (usize, usize) {

@@ -2,9 +2,10 @@
 //!
 //! Both are written as a filter after a command. Every release therefore opens an excerpt, and takes none of its lists for complete.
 
-use crate::base::i18n::{Phrase, thousands};
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::phrase;
+
 use crate::model::cluster::Cluster;
-use crate::phrase;
 use crate::report::{BlockReport, Report, SourceReport};
 
 /// Ends the command of a cut list; `290 of 10048 lines` follows.

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::command_line::CommandLine;
+use porthole_base::command_line::CommandLine;
+
 use crate::diagnose::command::Request;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Step;

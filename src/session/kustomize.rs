@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::tree::{Tree, Value, yaml};
+use porthole_base::tree::{Tree, Value, yaml};
+
 use crate::model::build::Placement;
 use crate::model::build::budget::Resource;
 use crate::session::preview::HEAD_LEN;

@@ -2,7 +2,8 @@
 //!
 //! The masks are applied to the input and not to the finished output, which wraps, shortens and escapes the text that it quotes.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::parse::correction::Correction;
 use crate::redact::masks::Masks;

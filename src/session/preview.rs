@@ -1,6 +1,7 @@
 //! What the beginning of a text shows about the whole: whether kubectl printed it, or whether it declares objects.
 
-use crate::base::span::SourceId;
+use porthole_base::span::SourceId;
+
 use crate::model::build::budget::{Amounts, Resource};
 use crate::parse::format::MatchCertainty;
 use crate::parse::kube_context::KubeContext;

@@ -1,7 +1,8 @@
 //! The text that a span refers to, masked and short enough to quote.
 
-use crate::base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
-use crate::base::span::Span;
+use porthole_base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
+use porthole_base::span::Span;
+
 use crate::diagnose::render::essentials::MAX_PROOF_BYTES;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::ingest::sources::Source;

@@ -5,8 +5,9 @@ use std::io::Read;
 use std::mem::discriminant;
 use std::ops::ControlFlow;
 
-use crate::base::i18n::Phrase;
-use crate::base::span::SourceId;
+use porthole_base::i18n::Phrase;
+use porthole_base::span::SourceId;
+
 use crate::ingest::sources::{Source, offset};
 use crate::ingest::unpack::Refusal;
 use crate::ingest::unpack::{Limits, Refused, is_shared_file, unpack};

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use porthole_base::order::SharedSort;
 
-use crate::base::order::SharedSort;
 use crate::model::cluster::Cluster;
 use crate::redact::hit::{Found, Secret};
 use crate::redact::literals::Literals;

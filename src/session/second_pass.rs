@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::{Seen, SourceId, Span};
+use porthole_base::span::{Seen, SourceId, Span};
+
 use crate::catalogue::distinct_fault;
 use crate::catalogue::level::Level;
 use crate::diagnose::result::diagnosis::Diagnosis;

@@ -1,11 +1,13 @@
 //! Reports which parts of one text were recognised, or why none was.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::ingest::sources::Source;
 use crate::parse::reader::Read as Block;
 use crate::parse::unrecognised::not_recognised;
+use crate::redact;
 use crate::report::{BlockReport, IssueReport, SourceReport, is_complaint};
-use crate::{phrase, redact};
 
 pub(super) fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {
     let blocks: Vec<BlockReport> = read.into_iter().map(block_report).collect();

@@ -1,11 +1,12 @@
 //! Why reading stopped before the end, and which command gives a smaller input. `docs/limits.md` lists the limits.
 
-use crate::base::i18n::{Phrase, thousands};
-use crate::base::strings::truncate;
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::phrase;
+use porthole_base::strings::truncate;
+
 use crate::ingest::unpack::Refusal;
 use crate::model::build::budget::Resource;
 use crate::parse::message::NOT_COLLECTED;
-use crate::phrase;
 
 const MAX_REASON_CHARS: usize = 80;
 

@@ -202,7 +202,7 @@ fn the_failing_pods_of_one_workload_are_one_fault() {
 #[test]
 fn the_documented_limits_are_the_real_ones() {
     let limits = Limits::default();
-    let count = |resource: Resource| crate::base::i18n::thousands(resource.limit() as u64);
+    let count = |resource: Resource| porthole_base::i18n::thousands(resource.limit() as u64);
     for expected in [
         format!("| {} objects", count(Resource::Objects)),
         format!("| {} fields", count(Resource::Fields)),
@@ -211,10 +211,10 @@ fn the_documented_limits_are_the_real_ones() {
         format!("| {} faults", count(Resource::Faults)),
         format!("| {} manifests", count(Resource::Manifests)),
         format!("| {} contexts", count(Resource::Clusters)),
-        format!("| {} MiB of memory", crate::base::i18n::thousands((Resource::Memory.limit() >> 20) as u64)),
+        format!("| {} MiB of memory", porthole_base::i18n::thousands((Resource::Memory.limit() >> 20) as u64)),
         format!("| {} notices", count(Resource::Issues)),
         format!("| {} very short lines (under {} bytes", count(Resource::ShortLines), text::SHORT_LINE),
-        format!("| {} entries", crate::base::i18n::thousands(u64::from(limits.entries))),
+        format!("| {} entries", porthole_base::i18n::thousands(u64::from(limits.entries))),
         format!("| {} GiB extracted", limits.total >> 30),
         format!("| {} times", limits.ratio),
         format!("| {} levels", limits.depth),

@@ -3,7 +3,9 @@
 use std::io::{self, Read};
 use std::rc::Rc;
 
-use crate::base::span::SourceId;
+use porthole_base::phrase;
+use porthole_base::span::SourceId;
+
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::sources::Source;
 use crate::ingest::window::Window;
@@ -13,7 +15,6 @@ use crate::parse::correction::Correction;
 use crate::parse::format::MatchCertainty;
 use crate::parse::kube_context::KubeContext;
 use crate::parse::reader::read_in;
-use crate::phrase;
 use crate::report::{BlockReport, SourceReport};
 use crate::session::source_report::source_report;
 use crate::session::stop::Stop;

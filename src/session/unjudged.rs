@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::command_line::CommandLine;
-use crate::base::command_line::effects::is_unrelated_to_health;
-use crate::base::failure::may_be_error;
-use crate::base::span::{SourceId, Span};
+use porthole_base::command_line::CommandLine;
+use porthole_base::command_line::effects::is_unrelated_to_health;
+use porthole_base::failure::may_be_error;
+use porthole_base::span::{SourceId, Span};
+
 use crate::model::cluster::Cluster;
 use crate::model::unjudged::{Unjudged, UnjudgedKind};
 use crate::parse::cell::is_name;

@@ -1,7 +1,8 @@
 //! What the inputs contain that could not be read, and that therefore limits the diagnosis.
 
-use crate::base::span::{SourceId, Span};
-use crate::base::strings::contains_word;
+use porthole_base::span::{SourceId, Span};
+use porthole_base::strings::contains_word;
+
 use crate::model::provenance::Unrendered;
 use crate::parse::issue::damage::{damaged_row, unused_failure};
 use crate::report::{BlockReport, SourceReport};

@@ -3,7 +3,8 @@
 use std::io::Read;
 use std::ops::ControlFlow;
 
-use crate::base::span::SourceId;
+use porthole_base::span::SourceId;
+
 use crate::ingest::sources::offset;
 use crate::ingest::unpack::{Limits, unpack};
 use crate::ingest::window::Window;

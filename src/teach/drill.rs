@@ -7,7 +7,7 @@
 //! ```
 //! use porthole::teach::drill::Drill;
 //! use porthole::teach::drill::kubectl::Kubectl;
-//! use porthole::phrase;
+//! use porthole_base::phrase;
 //!
 //! let pods = "$ kubectl get pods -n shop\nNAME     READY   STATUS             RESTARTS       AGE\ncart-1   0/1     CrashLoopBackOff   12 (2m ago)    1h\n";
 //! let drill = Drill::new(&[("pods.txt", pods)], Some(phrase!("The cart is gone", "购物车不见了")), None);
@@ -28,7 +28,8 @@ mod pasted;
 mod symptom;
 mod typed;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::ingest::link_format::named::Named;
 
 /// The contents of a drill.

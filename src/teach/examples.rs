@@ -1,7 +1,7 @@
 //! Example outputs for users who have none of their own. They are analysed like any other paste.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 /// A set of outputs from one cluster.
 #[derive(Clone, Copy, Debug)]

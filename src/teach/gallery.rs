@@ -20,10 +20,11 @@
 //!
 //! A story that was recorded in the lab also has `repaired.txt`, and header lines `repair right COMMAND` and `repair wrong COMMAND`.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::order::SharedSort;
+use porthole_base::{phrase, text};
+
 use crate::teach::examples::EXAMPLES;
-use crate::{phrase, text};
 
 /// A practice cluster with its scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]

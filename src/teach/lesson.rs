@@ -3,15 +3,15 @@
 //! Both use only what the text shows. A step that lacks data suggests the command to run, and a question is asked only if the text supports
 //! exactly one answer.
 
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::span::Span;
+use porthole_base::text;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::span::Span;
 use crate::diagnose::result::finding;
 use crate::diagnose::result::finding::Evidence;
 use crate::explain::journey::Journey;
 use crate::model::part::PartId;
-use crate::text;
 use crate::whatif::Course;
 
 mod case;

@@ -8,10 +8,10 @@ pub mod storage;
 
 use std::rc::Rc;
 
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::i18n::{Lang, Phrase, Text};
-use crate::base::visible::reveal_for_page;
 use crate::ui::context::fetch_lines::LineFetcher;
 use crate::ui::context::input_store::Vault;
 use crate::ui::state::msg::Msg;

@@ -31,7 +31,9 @@ mod viewport;
 #[cfg(test)]
 mod tests;
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+use yew::prelude::*;
+
 use crate::export::svg::decimal::tenths;
 use crate::layout::geometry::Size;
 use crate::model::object_ref::ObjectRef;
@@ -41,7 +43,6 @@ use crate::ui::diagram::sheet::Sheet;
 use crate::ui::diagram::view::View;
 use crate::ui::route::Look;
 use crate::ui::theme::Theme;
-use yew::prelude::*;
 
 /// Properties of [`diagram`].
 #[derive(Properties, PartialEq)]

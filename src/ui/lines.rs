@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::base::order::Map;
+use porthole_base::order::Map;
 
 /// Lines by source and 1-based number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -5,9 +5,10 @@
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-use crate::base::i18n::Lang;
-use crate::base::kind::Kind;
-use crate::base::time::Stamp;
+use porthole_base::i18n::Lang;
+use porthole_base::kind::Kind;
+use porthole_base::time::Stamp;
+
 use crate::layout::request::Grouping;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};

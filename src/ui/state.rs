@@ -22,8 +22,9 @@ pub(crate) mod tests;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::span::Span;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::span::Span;
+
 use crate::explain::journey::Subject;
 use crate::layout::request::Grouping;
 use crate::model::object_ref::ObjectRef;

@@ -1,6 +1,7 @@
 //! Determines which controller replaces a pod.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
 use crate::model::identity::{KnownBy, WorkloadId, parent_of};

@@ -1,16 +1,16 @@
 //! The failures that can be simulated, and their syntax: `node worker-2`, `drain worker-2`, `zone a`, `etcd master-1`, `dns`.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::{self, Set};
+use porthole_base::phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::{self, Set};
 use crate::model::cluster::Cluster;
 use crate::model::node_group;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 
 /// A kind of failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::order::Set;
+use porthole_base::kind::Kind;
+use porthole_base::order::Set;
+
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
-use crate::phrase;
 use crate::whatif::controller::{Controller, controller, job_waits};
 use crate::whatif::known::Known;
 use crate::whatif::room::{Room, Why};

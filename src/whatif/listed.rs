@@ -1,7 +1,8 @@
 //! Whether the paste lists all objects of a kind, so that an absent object does not exist.
 
-use crate::base::command_line::CommandLine;
-use crate::base::kind::Kind;
+use porthole_base::command_line::CommandLine;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 
 /// Whether all objects of a kind in a namespace are listed; `None` means all namespaces.

@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::Set;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::Set;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::explain::words::span_of;
 use crate::model::component::Role;
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::phrase;
 use crate::whatif::control_plane::{address, why};
 use crate::whatif::controller::{Controller, controller};
 use crate::whatif::evictions::EvictionLimit;

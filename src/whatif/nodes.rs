@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 use crate::whatif::controller::job_waits;
 use crate::whatif::ends::description;
 use crate::whatif::evictions::EvictionLimit;

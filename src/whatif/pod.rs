@@ -1,12 +1,13 @@
 //! Describes the failure of a single pod: whether other replicas take over, and what depends on it.
 
-use crate::base::i18n::Phrase;
-use crate::base::order;
+use porthole_base::i18n::Phrase;
+use porthole_base::order;
+use porthole_base::phrase;
+
 use crate::model::component::{Placement, Role};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::replicas::Serving;
-use crate::phrase;
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 use crate::whatif::situation::Situation;

@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::whatif::Loss;

@@ -1,11 +1,12 @@
 //! A small scheduler: which node can take the replacement of a pod, as far as the paste shows.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::model::pod::Pod;
 use crate::model::query::node_choice::NodeChoice;
 use crate::model::query::node_fit::untolerated;
-use crate::phrase;
 use crate::whatif::Course;
 use crate::whatif::known::{Known, Spot};
 use crate::whatif::neighbours::Moved;

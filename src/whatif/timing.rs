@@ -1,6 +1,7 @@
 //! Kubernetes timings in seconds, adjusted for this cluster's version and flags.
 
-use crate::base::time::parse_age;
+use porthole_base::time::parse_age;
+
 use crate::diagnose::facts::releases::minor;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::Set;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::Set;
+use porthole_base::phrase;
+
 use crate::diagnose::families::hanging::of_stateful_set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
@@ -13,7 +15,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::replicas::Serving;
 use crate::model::query::workload::workload_name;
-use crate::phrase;
 use crate::whatif::left::abbreviated;
 
 /// Ingress products that only configure a proxy or a load balancer elsewhere. Requests do not pass through their pods.

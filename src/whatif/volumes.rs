@@ -1,6 +1,7 @@
 //! Whether the volumes of a pod can follow it to another node.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::node::Node;

@@ -5,17 +5,21 @@ use crate::support::source::sources;
 
 /// The owners, as path prefixes; literals of the concept; and how many of them make a copy.
 const CONCEPTS: [(&[&str], &[&str], usize); 6] = [
-    (&["src/base/command_line"], &["k", "kubecolor", "microk8s.kubectl", "kubectx", "kubens", "use-context"], 2),
+    (&["crates/base/src/command_line"], &["k", "kubecolor", "microk8s.kubectl", "kubectx", "kubens", "use-context"], 2),
     // The plugin has options of its own, and writes commands. A drill offers the commonest options for completion.
     (
-        &["src/base/command_line", "src/bin/", "src/collect/", "src/teach/drill/kubectl/complete.rs"],
+        &["crates/base/src/command_line", "src/bin/", "src/collect/", "src/teach/drill/kubectl/complete.rs"],
         &["--namespace", "--selector", "--all-namespaces", "--previous"],
         3,
     ),
-    (&["src/base/failure.rs"], &["failed to ", "unable to ", "could not ", "cannot ", "timed out", "denied"], 4),
-    (&["src/base/pod_status.rs"], &["ImagePullBackOff", "CreateContainerConfigError", "RunContainerError", "StartError", "OOMKilled"], 4),
-    (&["src/base/time/duration.rs"], &["µs", "us", "msec"], 2),
-    (&["src/base/time.rs"], &["Jan", "Feb"], 2),
+    (&["crates/base/src/failure.rs"], &["failed to ", "unable to ", "could not ", "cannot ", "timed out", "denied"], 4),
+    (
+        &["crates/base/src/pod_status.rs"],
+        &["ImagePullBackOff", "CreateContainerConfigError", "RunContainerError", "StartError", "OOMKilled"],
+        4,
+    ),
+    (&["crates/base/src/time/duration.rs"], &["µs", "us", "msec"], 2),
+    (&["crates/base/src/time.rs"], &["Jan", "Feb"], 2),
 ];
 
 #[test]

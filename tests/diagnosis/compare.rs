@@ -3,8 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use porthole::base::i18n::Lang;
-use porthole::base::span::Span;
 use porthole::compare::compare;
 use porthole::compare::comparison::{Comparison, KnownBy, ObjectChange, Trend};
 use porthole::diagnose::result::dismissal::Dismissal;
@@ -19,6 +17,8 @@ use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::protocol::{decode, encode};
 use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::WorkerState;
+use porthole_base::i18n::Lang;
+use porthole_base::span::Span;
 use proptest::prelude::*;
 
 use crate::support::fixture::Cases;

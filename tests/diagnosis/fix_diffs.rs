@@ -2,8 +2,6 @@
 
 use std::path::PathBuf;
 
-use porthole::base::i18n::Lang;
-use porthole::base::span::Span;
 use porthole::export::compose::compose;
 use porthole::export::json::json;
 use porthole::export::line::Line;
@@ -11,6 +9,8 @@ use porthole::export::markdown::markdown;
 use porthole::export::text::text;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_base::i18n::Lang;
+use porthole_base::span::Span;
 use serde_json::json as value;
 
 use crate::support::fixture::fixture;

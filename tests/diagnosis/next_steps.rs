@@ -1,6 +1,5 @@
 //! Following the suggested commands: their output either settles the incident or widens the search.
 
-use porthole::base::i18n::Lang;
 use porthole::diagnose::recovery::outcome::Outcome;
 use porthole::diagnose::result::diagnosis::Diagnosis;
 use porthole::diagnose::result::finding::Confidence;
@@ -13,6 +12,7 @@ use porthole::export::line::Line;
 use porthole::report::outputs::Outputs;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
+use porthole_base::i18n::Lang;
 
 use crate::support::session;
 

@@ -1,11 +1,11 @@
 //! The picture shows the fault itself: the failing setting, the refused nodes and the failing call.
 
-use porthole::base::i18n::Lang;
 use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Part, Scene};
 use porthole::model::part::PartId;
+use porthole_base::i18n::Lang;
 
 use super::drawn::invariants::check_diagram;
 use crate::support::read;

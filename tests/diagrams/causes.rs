@@ -1,10 +1,10 @@
 //! The large words on the card of a cause repeat its title, and equal faults are drawn alike.
 
-use porthole::base::i18n::Lang;
 use porthole::export::captions::caption_text;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole::report::Report;
+use porthole_base::i18n::Lang;
 
 use super::application::words;
 use crate::support::{parallel, read};

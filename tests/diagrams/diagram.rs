@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use porthole::base::i18n::Lang;
 use porthole::export::picture::poster::Poster;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::model::part::PartId;
 use porthole::report::Report;
+use porthole_base::i18n::Lang;
 
 use super::drawn::invariants::check_diagram;
 use super::drawn::many::many;

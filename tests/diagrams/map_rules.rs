@@ -3,10 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use super::drawn::invariants::check_diagram;
-
-use porthole::base::kind::Kind;
-use porthole::base::order::Map;
 use porthole::diagnose::result::finding::{Finding, Severity};
 use porthole::export::picture::chain::{Step, places};
 use porthole::export::picture::fates::Fates;
@@ -20,7 +16,10 @@ use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole::whatif::failure::{Failure, What};
 use porthole::whatif::{Fate, course};
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
 
+use super::drawn::invariants::check_diagram;
 use crate::support::fixture::fixture;
 use crate::support::{corpus, read, session};
 

@@ -3,13 +3,13 @@
 use std::io::Read;
 use std::path::Path;
 
-use porthole::session::Session;
-
-use crate::support::fixture::Cases;
-use porthole::base::i18n::Phrase;
 use porthole::diagnose::views::moments::of_open;
 use porthole::layout::timeline::strip::times;
 use porthole::report::Report;
+use porthole::session::Session;
+use porthole_base::i18n::Phrase;
+
+use crate::support::fixture::Cases;
 
 /// The time and the label of each moment in the strip that the page shows first.
 fn key_moments(report: &Report) -> Vec<[Phrase; 2]> {

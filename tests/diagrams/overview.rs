@@ -1,6 +1,5 @@
 //! The cluster level: when a paste opens on it, and where each role is.
 
-use porthole::base::i18n::Lang;
 use porthole::export::picture::poster::Poster;
 use porthole::layout::diagram::connections::draw as draw_connections;
 use porthole::layout::diagram::{DiagramRequest, draw};
@@ -8,6 +7,7 @@ use porthole::layout::geometry::Rect;
 use porthole::layout::scene::{Health, Scene, Shape};
 use porthole::model::part::PartId;
 use porthole::report::Report;
+use porthole_base::i18n::Lang;
 
 use super::drawn::edges::line_faults;
 use super::drawn::invariants::check_diagram;
@@ -155,7 +155,7 @@ fn every_cluster_has_the_level_and_no_connection_crosses_a_card() {
 
 #[test]
 fn a_compared_namespace_is_no_card() {
-    let namespace = porthole::model::object_ref::ObjectRef::cluster_scoped(porthole::base::kind::Kind::Namespace, "tides");
+    let namespace = porthole::model::object_ref::ObjectRef::cluster_scoped(porthole_base::kind::Kind::Namespace, "tides");
     let scene = draw(&read(PODS), &DiagramRequest { incident: None, objects: vec![namespace.clone()], ..laptop() });
     assert_eq!(place(&scene, &PartId::Pod(namespace)), None);
 }

@@ -1,11 +1,11 @@
 //! A diagram has equal cards on a grid from the top, in frames that hold only their own parts.
 
-use porthole::base::i18n::Lang;
 use porthole::export::captions::caption_text;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::face::{Format, Symbol};
 use porthole::layout::scene::{Caption, Part, Scene, Shape};
 use porthole::model::part::PartId;
+use porthole_base::i18n::Lang;
 
 use super::map_rules::clusters;
 use crate::support::read;

@@ -2,15 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::drawn::clusters;
-use super::drawn::invariants::check_diagram;
-use super::drawn::print;
-use crate::support::seed::{SEED, report};
-
 use clusters::{cluster, lesson};
-use print::print;
-
-use porthole::base::kind::Kind;
 use porthole::layout::edge_purpose::EdgePurpose;
 use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene};
@@ -18,6 +10,13 @@ use porthole::model::part::PartId;
 use porthole::model::scope::Scope;
 use porthole::model::topology::{EtcdLayout, Topology};
 use porthole::report::Report;
+use porthole_base::kind::Kind;
+use print::print;
+
+use super::drawn::clusters;
+use super::drawn::invariants::check_diagram;
+use super::drawn::print;
+use crate::support::seed::{SEED, report};
 
 /// The number of parts up to which the SVG stays responsive.
 const PARTS_CAP: usize = 480;

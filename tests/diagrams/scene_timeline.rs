@@ -1,14 +1,5 @@
 //! The timeline, for inputs of any size.
 
-use super::drawn::print;
-use crate::support::read;
-
-use print::print;
-use proptest::prelude::*;
-
-use porthole::base::kind::Kind;
-use porthole::base::span::{Seen, Span};
-use porthole::base::time::Stamp;
 use porthole::explain::panel::explain;
 use porthole::layout::geometry::Rect;
 use porthole::layout::layout;
@@ -20,6 +11,14 @@ use porthole::model::part::PartId;
 use porthole::model::pod::{Pod, Restarts};
 use porthole::report::Report;
 use porthole::ui::route::{parse_part, part_word};
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+use print::print;
+use proptest::prelude::*;
+
+use super::drawn::print;
+use crate::support::read;
 
 fn drawn(report: &Report) -> Scene {
     layout(report, &LayoutRequest { picture: Picture::Timeline, ..LayoutRequest::default() })

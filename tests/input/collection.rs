@@ -1,12 +1,12 @@
 //! The text of a collection: what a refused or unfinished command proves, and the one-line scripts in the manual.
 
-use crate::support::share;
-use porthole::base::kind::Kind;
 use porthole::collect::script::Shell;
 use porthole::report::stop_notices;
 use porthole::{Session, Verdict};
+use porthole_base::kind::Kind;
 
 use crate::support;
+use crate::support::share;
 
 const PODS: &str = "$ kubectl get pods -n shop\nNAME    READY   STATUS    RESTARTS   AGE\nweb-1   1/1     Running   0          5d\n";
 const EMPTY: &str = "apiVersion: v1\nitems: []\nkind: List\nmetadata:\n  resourceVersion: \"\"\n";

@@ -5,14 +5,13 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use proptest::prelude::*;
-
-use porthole::base::span::{SourceId, Span};
 use porthole::ingest::window::Window;
 use porthole::parse::format::{Context, MatchCertainty, Sink};
 use porthole::parse::reader::{Read, read};
 use porthole::parse::record::Record;
 use porthole::parse::table::kinds::printed;
+use porthole_base::span::{SourceId, Span};
+use proptest::prelude::*;
 
 use crate::support::fixture::{Case, Cases};
 use crate::support::prose;

@@ -6,9 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use proptest::prelude::*;
-
-use porthole::base::span::{SourceId, Span};
 use porthole::catalogue::PEOPLE;
 use porthole::catalogue::entries::entries;
 use porthole::ingest::window::Window;
@@ -17,6 +14,8 @@ use porthole::parse::log::said::time_of_line;
 use porthole::parse::log::shapes::line;
 use porthole::parse::reader::{Read, read};
 use porthole::parse::record::{LogLine, Record};
+use porthole_base::span::{SourceId, Span};
+use proptest::prelude::*;
 
 use crate::support::fixture::Cases;
 

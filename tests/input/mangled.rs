@@ -57,7 +57,7 @@ fn cells_survive() {
         session.add(path, std::fs::read(format!("tests/corpus/real/{path}")).unwrap());
         let pods = session.analyze().cluster.pods;
         let cells = |pod: &porthole::model::pod::Pod| {
-            let cell = |it: &Option<porthole::base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone());
+            let cell = |it: &Option<porthole_base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone());
             (cell(&pod.status), pod.ready.as_ref().map(|it| it.value), pod.restarts.as_ref().map(|it| it.value.count), cell(&pod.node))
         };
         pods.iter().map(|(id, pod)| (id.to_string(), cells(pod))).collect::<Vec<_>>()

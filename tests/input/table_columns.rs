@@ -2,13 +2,13 @@
 
 use std::io::Read;
 
-use porthole::base::kind::Kind;
-use porthole::base::span::{SourceId, Span};
 use porthole::ingest::window::Window;
 use porthole::parse::format::{Context, Sink};
 use porthole::parse::reader::read;
 use porthole::parse::record::Record;
 use porthole::parse::table::kinds::identify;
+use porthole_base::kind::Kind;
+use porthole_base::span::{SourceId, Span};
 use proptest::prelude::*;
 
 /// Rows as they were read: the resource, and each cell with its header.

@@ -1,12 +1,12 @@
 //! Undo and Redo of pastes, and what a reload keeps of them.
 
-use porthole::base::i18n::Phrase;
 use porthole::ui::input::{Input, Origin};
 use porthole::ui::saved::session_file::write;
 use porthole::ui::saved::state::{KeepMsg, SavedAs};
 use porthole::ui::state::msg::Msg;
 use porthole::ui::state::{AppState, update};
 use porthole::ui::worker::further_input::Examined;
+use porthole_base::i18n::Phrase;
 
 fn after(state: &AppState, messages: impl IntoIterator<Item = Msg>) -> AppState {
     messages.into_iter().fold(state.clone(), |state, message| update(&state, message))

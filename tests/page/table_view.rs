@@ -1,8 +1,5 @@
 //! The table view: sorting, filtering and paging.
 
-use crate::support::seed::{SEED, report};
-use porthole::base::kind::Kind;
-use porthole::base::span::{Seen, Span};
 use porthole::explain::panel::explain;
 use porthole::layout::scene::Health;
 use porthole::layout::table::{Rows, RowsRequest, TableData};
@@ -12,6 +9,10 @@ use porthole::model::pod::{Pod, Ratio, Restarts};
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole::ui::worker::protocol::{decode, encode};
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+
+use crate::support::seed::{SEED, report};
 
 fn all() -> RowsRequest {
     RowsRequest { to: 400, ..RowsRequest::default() }

@@ -1,8 +1,5 @@
 //! The worker: its answers reach the page unchanged, and depend only on the inputs that it has read.
 
-use crate::support::seed::{SEED, report};
-
-use porthole::base::i18n::Lang;
 use porthole::explain::explanation::Explanation;
 use porthole::explain::panel::explain;
 use porthole::layout::diagram::{DiagramRequest, draw};
@@ -16,8 +13,11 @@ use porthole::ui::worker::handler::Handler;
 use porthole::ui::worker::protocol::{AnalysisOptions, Request, Response, decode, encode};
 use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::{WorkerState, sample};
+use porthole_base::i18n::Lang;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+
+use crate::support::seed::{SEED, report};
 
 fn round_trip<T: DeserializeOwned>(value: &impl Serialize) -> T {
     decode(&encode(value).expect("encoded")).expect("decoded")

@@ -1,7 +1,5 @@
 //! A link carries the sender's note, incident and log, masked like the rest.
 
-use porthole::base::i18n::Lang;
-use porthole::base::span::Span;
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::letters;
 use porthole::link::cover::{Cover, CoverDraft};
@@ -13,6 +11,8 @@ use porthole::link::outgoing::contents::Contents;
 use porthole::link::review::review_text;
 use porthole::redact::aliases::HideOptions;
 use porthole::redact::masks::Masks;
+use porthole_base::i18n::Lang;
+use porthole_base::span::Span;
 
 use super::link::read;
 use crate::support::share::opened;

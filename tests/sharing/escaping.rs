@@ -1,7 +1,5 @@
 //! Names and messages in a paste must not become Markdown or shell syntax.
 
-use porthole::base::i18n::Lang;
-use porthole::base::visible::{hides, reveal_hidden};
 use porthole::explain::panel::explain;
 use porthole::export::compose::compose;
 use porthole::export::line::Line;
@@ -9,6 +7,8 @@ use porthole::export::markdown::markdown;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
 use porthole::session::Session;
+use porthole_base::i18n::Lang;
+use porthole_base::visible::{hides, reveal_hidden};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use serde_json::{Value, json};
 

@@ -1,9 +1,5 @@
 //! Exports of hand-built reports: hostile names stay plain text, and unknown values are null.
 
-use porthole::base::i18n::{Lang, Phrase};
-use porthole::base::kind::Kind;
-use porthole::base::order::Map;
-use porthole::base::span::{Seen, Span};
 use porthole::diagnose::result::diagnosis::{Diagnosis, Gap};
 use porthole::diagnose::result::dismissal::{Dismissal, Dismissed};
 use porthole::diagnose::result::finding::{Confidence, Finding, Place, Proof, Severity, Step};
@@ -18,6 +14,10 @@ use porthole::model::node::Node;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::pod::Pod;
 use porthole::report::{BlockReport, IssueReport, Report, SourceReport};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::{Seen, Span};
 use serde_json::{Value, json as value};
 
 /// A name with a code fence, a tag, a table cell, a link, a mention, a line break and a terminal control sequence.

@@ -2,7 +2,6 @@
 
 mod well_formed;
 
-use porthole::base::i18n::Lang;
 use porthole::export::captions::caption_text;
 use porthole::export::drawio::drawio;
 use porthole::export::mermaid::mermaid;
@@ -13,6 +12,7 @@ use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
+use porthole_base::i18n::Lang;
 use well_formed::{Element, read};
 
 use crate::support::seed::report;

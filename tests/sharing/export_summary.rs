@@ -1,11 +1,12 @@
 //! The summary for an incident channel: its lines, the impact, and which findings count as causes.
 
-use crate::support::share::{self, worker};
-use porthole::base::i18n::Lang;
 use porthole::diagnose::views::glance::{impact, next_steps};
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
+use porthole_base::i18n::Lang;
+
+use crate::support::share::{self, worker};
 
 const EVENTS: &str = "$ kubectl describe pod -n shop mailer-6db745bb65-mc99q\n\
     Name:             mailer-6db745bb65-mc99q\n\

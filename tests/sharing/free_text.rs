@@ -1,12 +1,12 @@
 //! Secrets without a name or a known format stay out of links, unless something shown depends on their line.
 
-use crate::support::share;
-use porthole::base::i18n::Lang;
 use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::review::review_text;
+use porthole_base::i18n::Lang;
 
 use super::link::read;
+use crate::support::share;
 
 /// Each case follows its `=== name`, and has one secret that begins with `Zq`.
 const CASES: &str = include_str!("masks/free-text.txt");

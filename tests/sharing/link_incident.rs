@@ -1,8 +1,5 @@
 //! The link for one incident gives the sender's answer, and fits into a chat message.
 
-use crate::support::share;
-use porthole::base::i18n::Lang;
-use porthole::base::kind::Kind;
 use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::export::compose::summary::summary;
@@ -14,9 +11,12 @@ use porthole::link::outgoing::contents::Scope;
 use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole::report::excerpt::is_incident_excerpt;
+use porthole_base::i18n::Lang;
+use porthole_base::kind::Kind;
 
 use super::link::{opened, read};
 use crate::support::fixture::Cases;
+use crate::support::share;
 
 const CHAT_LENGTH: usize = 4_000;
 

@@ -1,15 +1,15 @@
 //! If a cluster is too large for a link, the link carries only its incidents.
 
-use crate::support::share;
-use porthole::base::i18n::Phrase;
-use porthole::base::kind::Kind;
 use porthole::link::MOST;
 use porthole::link::outgoing::contents::Scope;
 use porthole::report::Report;
 use porthole::report::excerpt::{cut_lines, is_incident_excerpt};
 use porthole::session::Session;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
 
 use super::link::{Inputs, Names, aligned, opened, read};
+use crate::support::share;
 
 fn headlines(report: &Report) -> Vec<Phrase> {
     report.diagnosis.incidents.iter().map(|it| it.headline.clone()).collect()

@@ -2,9 +2,6 @@
 
 use std::path::Path;
 
-use crate::support::share;
-use porthole::base::i18n::Lang;
-use porthole::base::kind::Kind;
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::export::captions::caption_text;
 use porthole::export::compose::compose;
@@ -29,6 +26,10 @@ use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::protocol::encode;
 use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
+use porthole_base::i18n::Lang;
+use porthole_base::kind::Kind;
+
+use crate::support::share;
 
 /// Files of a folder below `tests/`, in order.
 fn files(folder: &str) -> Vec<(String, String)> {

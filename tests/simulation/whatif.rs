@@ -112,7 +112,7 @@ fn ranked(cluster: &Cluster) -> Vec<String> {
 fn transcript(course: &Course) -> String {
     let moments = course.moments.iter().map(|it| format!("  {}-{} {} > {}\n", it.from, it.to, it.what.en, it.act.en));
     let labelled =
-        |word: &'static str, of: &[porthole::base::i18n::Phrase]| of.iter().map(|it| format!("  {word} {}\n", it.en)).collect::<String>();
+        |word: &'static str, of: &[porthole_base::i18n::Phrase]| of.iter().map(|it| format!("  {word} {}\n", it.en)).collect::<String>();
     let asks = course.ask.iter().map(|it| format!("  asks {}\n", it.command));
     format!("  outcome {}\n", course.outcome.en)
         + &moments.collect::<String>()

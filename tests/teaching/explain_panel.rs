@@ -1,9 +1,5 @@
 //! The explanation of each part of the lesson's cluster, with all outputs and with some missing.
 
-use crate::support::prose;
-use crate::support::seed::{SEED, report};
-
-use porthole::base::kind::Kind;
 use porthole::explain::explanation::Explanation;
 use porthole::explain::explanation::Verdict::{Good, Notable, Plain};
 use porthole::explain::inspection::Inspection;
@@ -11,6 +7,10 @@ use porthole::explain::panel::explain;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::{PartId, Section};
 use porthole::report::Report;
+use porthole_base::kind::Kind;
+
+use crate::support::prose;
+use crate::support::seed::{SEED, report};
 
 /// All parts that a diagram of the report could contain.
 fn parts(report: &Report) -> Vec<PartId> {

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use porthole::base::i18n::{Lang, Phrase};
 use porthole::explain::panel::explain;
 use porthole::explain::reference::entry::entry;
 use porthole::export::handbook;
@@ -13,6 +12,7 @@ use porthole::report::Report;
 use porthole::session::Session;
 use porthole::teach::lesson::short_class::short_class;
 use porthole::teach::lesson::{Question, Step, every_question, questions, steps};
+use porthole_base::i18n::{Lang, Phrase};
 use serde_json::Value;
 
 use super::spoilers::check_no_answer_is_named;

@@ -40,7 +40,7 @@ fn the_cluster() {
     let cluster = session(&seed()).analyze().cluster;
     let mut out = String::new();
     for node in cluster.nodes.values() {
-        let text = |it: &Option<porthole::base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone()).unwrap_or_default();
+        let text = |it: &Option<porthole_base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone()).unwrap_or_default();
         writeln!(
             out,
             "{} {} {:?} {} {} {}",

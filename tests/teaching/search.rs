@@ -1,10 +1,10 @@
 //! Searching for objects by their fields, and for explanations by Kubernetes terms.
 
-use porthole::base::i18n::Lang;
 use porthole::explain::find::find;
 use porthole::export::document::Block;
 use porthole::export::handbook::explain;
 use porthole::session::Session;
+use porthole_base::i18n::Lang;
 
 const TEXT: &str = "$ kubectl get nodes\n\
     NAME   STATUS     ROLES           AGE   VERSION\n\

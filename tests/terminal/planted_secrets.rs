@@ -2,18 +2,18 @@
 
 use std::fs;
 
-use crate::support::share;
-use porthole::base::i18n::Lang;
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::sharing::{Sharing, TextForm};
 use porthole::ui::worker::state::WorkerState;
+use porthole_base::i18n::Lang;
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};
 
 use crate::support::parallel;
 use crate::support::program::{fed, out, scratch};
+use crate::support::share;
 use crate::support::source::sources;
 
 /// `IN` is the input, and `OK` a healthy one.

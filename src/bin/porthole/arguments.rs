@@ -6,9 +6,9 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use lexopt::Arg;
-use porthole::base::i18n::Phrase;
 use porthole::export::clean::printable;
-use porthole::phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 
 use crate::commands::{self, COMMANDS, Command, about, collect, diagnose, explain, open};
 use crate::flags::{COMMON, Flag, LANG, VERSION, Value};
@@ -150,8 +150,8 @@ fn unknown_option(name: &str, own: &[Flag]) -> Phrase {
 
 #[cfg(test)]
 mod tests {
-    use porthole::base::i18n::Lang;
     use porthole::diagnose::result::finding::Severity;
+    use porthole_base::i18n::Lang;
 
     use super::*;
     use crate::options::Format;

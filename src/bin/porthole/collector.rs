@@ -8,7 +8,6 @@ mod process;
 
 use std::collections::BTreeSet;
 
-use porthole::base::i18n::Phrase;
 use porthole::collect::chain::relatives;
 use porthole::collect::follow_up::follow_ups;
 use porthole::collect::logs::{
@@ -18,8 +17,9 @@ use porthole::collect::query::{Namespaces, Query};
 use porthole::collect::resources::{Resource, is_name};
 use porthole::collect::table::table_of;
 use porthole::collect::transcript::{Transcript, command_line};
-use porthole::phrase;
 use porthole::report::Report;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 
 use self::kubectl::{Kubectl, Outcome, Stop};
 use crate::analysis::{analyze, empty_session};

@@ -15,8 +15,8 @@ pub mod reach;
 mod shell;
 mod whatif;
 
-use porthole::base::i18n::{Phrase, Text};
-use porthole::text;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::text;
 
 use crate::flags::Flag;
 use crate::options::Options;

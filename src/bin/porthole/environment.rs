@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use std::io;
 use std::path::Path;
 
-use porthole::base::i18n::Lang;
+use porthole_base::i18n::Lang;
 use terminal_size::{Width, terminal_size_of};
 
 /// Lines stay between these widths: narrower ones leave no room beside the indentation, and wider ones are hard to read.

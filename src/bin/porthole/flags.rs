@@ -4,7 +4,6 @@ use std::ffi::OsStr;
 use std::time::Duration;
 
 use anstream::ColorChoice;
-use porthole::base::i18n::{Phrase, Text};
 use porthole::collect::resources::is_name;
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::diagnose::result::finding::Severity;
@@ -14,7 +13,8 @@ use porthole::link::outgoing::contents::Scope;
 use porthole::link::page_url::page_url;
 use porthole::model::quantity::milli;
 use porthole::redact::aliases::HideOptions;
-use porthole::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 use crate::environment::lang_of;
 use crate::options::{Drawing, Format, Options};
@@ -315,7 +315,7 @@ pub const TIMEOUT: Flag = Flag::new(
     text!("stop each kubectl command after this time (default: 60)", "每条 kubectl 命令的时限（默认：60）"),
     |it, value| {
         let value = value.to_string_lossy();
-        let seconds = value.parse().ok().or_else(|| porthole::base::time::parse_age(&value).map(i64::unsigned_abs));
+        let seconds = value.parse().ok().or_else(|| porthole_base::time::parse_age(&value).map(i64::unsigned_abs));
         let seconds = seconds.filter(|seconds| (1..=MAX_TIMEOUT).contains(seconds));
         let expected =
             || phrase!("between 1 and {max} seconds, such as 90 or 5m", "1 到 {max} 之间的秒数，例如 90 或 5m", max = MAX_TIMEOUT);

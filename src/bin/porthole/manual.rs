@@ -1,7 +1,7 @@
 //! The help of all commands as one manual page, in the `man` macros of roff.
 
-use porthole::base::i18n::Lang;
-use porthole::text;
+use porthole_base::i18n::Lang;
+use porthole_base::text;
 
 use crate::commands::COMMANDS;
 use crate::help::{self, SUMMARY, Section};

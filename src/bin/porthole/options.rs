@@ -5,14 +5,14 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anstream::ColorChoice;
-use porthole::base::i18n::{Lang, Phrase};
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::diagnose::result::finding::Severity;
 use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
-use porthole::phrase;
 use porthole::redact::aliases::HideOptions;
 use porthole::redact::masks::Masks;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::phrase;
 
 /// A field is named after the option that sets it; see `flags.rs`.
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]

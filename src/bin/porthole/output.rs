@@ -3,14 +3,14 @@
 use std::io::{self, Write};
 
 use anstream::{AutoStream, ColorChoice};
-use porthole::base::i18n::{Lang, Phrase};
-use porthole::base::visible::reveal_for_page;
 use porthole::export::document::Block;
 use porthole::export::json_text::json_text;
 use porthole::export::markdown::markdown;
 use porthole::export::text::{Piece, Tone, screen_text, text};
 use porthole::export::wrap::{columns, wrap};
-use porthole::phrase;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::phrase;
+use porthole_base::visible::reveal_for_page;
 
 use crate::environment::screen_width;
 use crate::options::{Format, Options};

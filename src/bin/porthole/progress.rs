@@ -7,10 +7,10 @@ use std::io::{self, IsTerminal, Write};
 use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 
-use porthole::base::i18n::{Lang, Phrase, thousands};
 use porthole::export::wrap::{columns, fold};
-use porthole::phrase;
 use porthole::session::Session;
+use porthole_base::i18n::{Lang, Phrase, thousands};
+use porthole_base::phrase;
 
 use crate::environment::error_width;
 

@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-use porthole::base::i18n::Phrase;
 use porthole::catalogue::entries::entry;
 use porthole::diagnose::result::finding::Severity;
 use porthole::diagnose::rules::RULES;
@@ -21,11 +20,12 @@ use porthole::export::words::dismissed_count;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::redacted::Redacted;
-use porthole::phrase;
 use porthole::report::excerpt::{cut_lines, is_incident_excerpt};
 use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
 use porthole::session::unread::has_only_unrendered;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 
 use crate::analysis::analyze_masked;
 use crate::namespaces::{choose_namespace, namespaces};

@@ -1,6 +1,5 @@
 //! Makes what the terminal program shares, and prints the list that its sender reviews.
 
-use porthole::base::i18n::{Lang, Phrase};
 use porthole::export::clean::printable;
 use porthole::ingest::link_format::Payload;
 use porthole::link::cover::CoverDraft;
@@ -8,9 +7,10 @@ use porthole::link::names::aliases;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole::link::quotes::Quote;
-use porthole::phrase;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::phrase;
 
 use crate::options::{Format, Options};
 use crate::output::{log_part, notice};

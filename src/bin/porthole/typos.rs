@@ -1,7 +1,7 @@
 //! Suggests the name that a typo was probably meant to be.
 
-use porthole::base::i18n::Phrase;
-use porthole::phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 
 /// A longer text is not a mistyped name.
 const MAX_LEN: usize = 80;

@@ -1,7 +1,8 @@
 //! Says who has edited what along a failing path, and when. Objects without revisions record that only in `managedFields`.
 
-use crate::base::span::Seen;
-use crate::base::time::Stamp;
+use porthole_base::span::Seen;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::advise::change::RECENT_CHANGE_SECS;
 use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::families::name_list::name_list;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::strings::without_minute;
+use porthole_base::strings::without_minute;
+
 use crate::catalogue::Meaning;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::{Harm, fill_slots};

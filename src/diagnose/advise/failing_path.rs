@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::families::dns::{fails_on_dns, servers};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::add_callees;

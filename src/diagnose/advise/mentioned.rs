@@ -1,6 +1,7 @@
 //! Objects in the text that a message refers to by address.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::target::PORTS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_mentioned as texts;

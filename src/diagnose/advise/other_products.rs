@@ -1,6 +1,7 @@
 //! Leaves out the sentences about a product, language, runtime or distribution that the input rules out. Only templates are read.
 
-use crate::base::sentences::sentences;
+use porthole_base::sentences::sentences;
+
 use crate::catalogue::terms::{Family, TERMS, Term, named_in};
 use crate::diagnose::read::facts::Facts;
 use crate::diagnose::wording::Wording;

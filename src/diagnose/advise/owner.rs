@@ -1,6 +1,7 @@
 //! Who controls an object, and so where a change to it belongs.
 
-use crate::base::kind::is_foreign;
+use porthole_base::kind::is_foreign;
+
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_owner as texts;

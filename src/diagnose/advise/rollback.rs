@@ -5,7 +5,8 @@ mod proof;
 
 use std::collections::BTreeSet;
 
-use crate::base::strings::MASK;
+use porthole_base::strings::MASK;
+
 use crate::diagnose::advise::change::{blamed, fails_only_in_new_pods, quoted_field};
 use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::advise::rollback::proof::Migration;

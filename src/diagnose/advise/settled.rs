@@ -1,6 +1,7 @@
 //! A cause that the rest of the text has settled. It replaces the list of possible causes.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_settled as texts;
 

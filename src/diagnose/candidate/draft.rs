@@ -1,6 +1,7 @@
 //! The builder of a candidate, which cannot be completed without a line that proves it.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::candidate::hazard::{Hazard, LastResort};
 use crate::diagnose::candidate::{Candidate, FailingCall, FixCommands};

@@ -1,14 +1,14 @@
 //! What fails for the object of a candidate. A cause explains only what fails in the same phase.
 
-use crate::base::pod_status::PodState;
+use porthole_base::pod_status::PodState;
+
+use self::Phase::{Configure, Create, Expose, Mount, Pull, Ready, Run, Sandbox, Schedule, Stop};
 use crate::catalogue::probe::Probe;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::prelude::{Candidate, Depth, Input, Kind, Pod, Site};
 use crate::diagnose::read::Message;
 use crate::model::identity::runs_pods;
 use crate::model::query::pods::{pod_reason, pod_status};
-
-use self::Phase::{Configure, Create, Expose, Mount, Pull, Ready, Run, Sandbox, Schedule, Stop};
 
 /// A step in the life of a pod. For a node or Service, `Ready` is its readiness or its endpoints; for a claim, `Mount` is its binding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,6 +1,7 @@
 //! An unrecognised error at the end of a typed command. The user pasted it to ask about it, so it is an incident if nothing else is.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::Meaning;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entries::entry;

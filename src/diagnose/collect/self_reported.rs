@@ -1,9 +1,10 @@
 //! Faults that match no catalogue pattern but are evident from their form: a bad state, a fatal log line, a message that keeps repeating.
 //! Their catalogue entries have no pattern.
 
-use crate::base::kind::Kind;
-use crate::base::strings::truncate;
-use crate::base::time::age;
+use porthole_base::kind::Kind;
+use porthole_base::strings::truncate;
+use porthole_base::time::age;
+
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entries::entry;
 use crate::catalogue::level::Level;

@@ -1,6 +1,7 @@
 //! Points a command at the cluster that the text came from. Without the flags of the pasted command, it would use the current context.
 
-use crate::base::strings::MASK;
+use porthole_base::strings::MASK;
+
 use crate::diagnose::command::{Command, FilePath, Program, command};
 
 impl Command {

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
+use porthole_base::command_line::clients::DISTRIBUTIONS;
 use serde::{Deserialize, Serialize};
 
-use crate::base::command_line::clients::DISTRIBUTIONS;
 use crate::diagnose::command::Command;
 
 /// Words that can precede the actual program.

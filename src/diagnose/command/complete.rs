@@ -1,8 +1,10 @@
 //! Completes the commands of a finding, in steps and in sentences: fits them to the cluster, and marks those that make changes. Rules
 //! write commands as if there were one cluster, set up by kubeadm.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::order::SharedSort;
+use porthole_base::text;
+
 use crate::diagnose::command::shell_quote::quote_name;
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::result::finding::{Finding, Place, Step};
@@ -10,7 +12,6 @@ use crate::diagnose::result::fix::{Clause, Fix, FixCommand, Piece, Prose};
 use crate::diagnose::wording::{Joint, Wording};
 use crate::model::cluster::{Cluster, is_bare_value};
 use crate::model::object_ref::ObjectRef;
-use crate::text;
 
 /// Follows a command in a sentence.
 pub(crate) const CHANGES_MARK: Text = text!(" (makes changes)", "（会做出更改）");
@@ -130,8 +131,9 @@ fn pieces(sentence: &str, read: &dyn Fn(&str) -> Piece) -> Vec<Piece> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::i18n::Lang;
+
     use super::*;
-    use crate::base::i18n::Lang;
     use crate::diagnose::result::fix::FixLine;
 
     fn fix(wording: &Wording) -> Fix {

@@ -1,6 +1,7 @@
 //! Writes a command as this user can run it: with their client, for their shell, and within their permissions.
 
-use crate::base::shell_kind::Shell;
+use porthole_base::shell_kind::Shell;
+
 use crate::diagnose::command::{Call, Command, Program, command};
 use crate::model::cluster::Cluster;
 

@@ -1,6 +1,7 @@
 //! Whether a command may be suggested at all.
 
-use crate::base::strings::MASK;
+use porthole_base::strings::MASK;
+
 use crate::diagnose::command::call::{Role, Word};
 use crate::diagnose::command::{Call, Command, Program, command};
 use crate::model::object_ref::{CONTAINER_NAME, NAME, NODE, POD};

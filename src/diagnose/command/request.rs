@@ -2,9 +2,10 @@
 
 use std::borrow::Cow;
 
-use crate::base::command_line::{CommandLine, without_pod_kind};
-use crate::base::kind::Kind;
-use crate::base::shell;
+use porthole_base::command_line::{CommandLine, without_pod_kind};
+use porthole_base::kind::Kind;
+use porthole_base::shell;
+
 use crate::diagnose::command::Command;
 use crate::diagnose::command::call::{Call, Program};
 

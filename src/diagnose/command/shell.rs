@@ -1,6 +1,7 @@
 //! Groups the tokens of a command line into calls and words.
 
-use crate::base::shell::{Token, tokens};
+use porthole_base::shell::{Token, tokens};
+
 use crate::diagnose::command::Command;
 use crate::diagnose::command::call::{Call, Role, Word};
 

@@ -1,7 +1,7 @@
 //! The day on which each release of Kubernetes and containerd stopped, or will stop, getting fixes.
 //! Source: kubernetes.io/releases; kubernetes/website `data/releases/eol.yaml`; containerd/containerd `RELEASES.md`.
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
 
 /// The day on which this table was last checked. Later dates in it are announced ones.
 pub const AS_OF: &str = "2026-12-23";

@@ -1,6 +1,7 @@
 //! Why the runtime could not start a container, from its error.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;

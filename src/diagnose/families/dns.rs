@@ -31,7 +31,7 @@ pub fn all_down<'a>(input: &Input<'a>) -> Vec<&'a Pod> {
     let cluster = input.cluster;
     let pods = servers(cluster);
     let shown = pods.first().is_some_and(|pod| {
-        let kind = crate::base::kind::Kind::Pod;
+        let kind = porthole_base::kind::Kind::Pod;
         // A list of these pods alone was selected by their label or name.
         let named = |word: &String| pods.iter().all(|pod| workload_of(pod).contains(word.as_str()));
         let alone = |it: &Listing| it.kind == kind && it.by.as_ref().is_some_and(named) && it.objects as usize == pods.len();
@@ -46,7 +46,7 @@ pub fn all_down<'a>(input: &Input<'a>) -> Vec<&'a Pod> {
 
 /// Whether a complete list shows that there are no nodes.
 pub fn no_nodes(cluster: &Cluster) -> bool {
-    cluster.nodes.is_empty() && cluster.scope.covers_all(&crate::base::kind::Kind::Node)
+    cluster.nodes.is_empty() && cluster.scope.covers_all(&porthole_base::kind::Kind::Node)
 }
 
 /// A line of a pod's log that says that a name could not be resolved.

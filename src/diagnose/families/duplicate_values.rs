@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::prelude::*;
 use crate::model::component::Role;
 

@@ -1,6 +1,7 @@
 //! Evidence that lists the state of each etcd member.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_etcd_members as texts;
 use crate::model::query::pods::pod_line;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::read::standing::is_old;

@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::strings::without_ordinal;
-use crate::base::time::parse_age;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_base::strings::without_ordinal;
+use porthole_base::time::parse_age;
+
 use crate::diagnose::result::finding::Finding;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_line, pod_names, pod_status};
 use crate::model::query::workload::{workload_name, youngest_sibling};
-use crate::phrase;
 
 /// Well above the usual grace period (30 s); longer ones are rare.
 const LONG_SECS: i64 = 300;

@@ -1,6 +1,7 @@
 //! Why an image was not pulled, by the catalogue entry that explains the error.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::catalogue::Circumstances;
 use crate::catalogue::chain::{self, Context};
 use crate::catalogue::container_start::{self, Setback, setback};

@@ -1,6 +1,7 @@
 //! The Service that an init container waits for.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::prelude::*;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;

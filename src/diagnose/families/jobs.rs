@@ -1,6 +1,7 @@
 //! Jobs and their pods.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
 use crate::model::cluster::Other;

@@ -1,7 +1,8 @@
 //! What the times of a container's last run show.
 
-use crate::base::span::Seen;
-use crate::base::time::Stamp;
+use porthole_base::span::Seen;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::families::termination::out_of_memory;
 use crate::model::pod::{BACK_OFF_CAP_SECS, Container, Pod};
 use crate::model::probe::ProbeTiming;

@@ -1,6 +1,7 @@
 //! The controller managers and schedulers that restart every day, as they do when they keep losing their lease.
 
-use crate::base::time::{DAY_SECS, HOUR_SECS};
+use porthole_base::time::{DAY_SECS, HOUR_SECS};
+
 use crate::diagnose::families::log_findings::is_from_program;
 use crate::diagnose::prelude::*;
 use crate::model::component::Role;

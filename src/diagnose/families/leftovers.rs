@@ -1,6 +1,7 @@
 //! Objects that have been broken for so long that they are not what the user is asking about.
 
-use crate::base::time::DAY_SECS;
+use porthole_base::time::DAY_SECS;
+
 use crate::diagnose::prelude::*;
 use crate::model::identity::parent_of;
 use crate::model::pod::BACK_OFF_CAP_SECS;

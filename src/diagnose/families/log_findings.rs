@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::strings::{shorten, truncate};
+use porthole_base::strings::{shorten, truncate};
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::families::termination::shorten_message;

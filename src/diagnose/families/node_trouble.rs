@@ -1,6 +1,7 @@
 //! What the rules about nodes that are not Ready share.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::service_log::is_up;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_node_trouble as texts;

@@ -1,6 +1,7 @@
 //! Whether the cluster has a pod network, and whether DNS waits for one.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::diagnose::families::dns::no_nodes;
 use crate::diagnose::read::Input;
 use crate::model::cluster::Cluster;

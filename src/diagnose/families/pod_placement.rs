@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::order::Map;
+use porthole_base::order::Map;
+
 use crate::diagnose::read::scheduler::is_unscheduled;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;

@@ -1,6 +1,7 @@
 //! Nodes under pressure: disk, memory and process IDs differ only in their texts.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_pressure as texts;
 use crate::model::node::Node;
@@ -55,7 +56,7 @@ fn by_node(cluster: &Cluster, rule: &'static str, condition: &str, node: &Node, 
 fn finding(subject: ObjectRef, confidence: Confidence, evidence: Proof<Wording>, also: Vec<ObjectRef>, words: &Words) -> Candidate {
     let name = subject.name.clone();
     let does = (words.does)();
-    let who_is_named = subject.kind == crate::base::kind::Kind::Node;
+    let who_is_named = subject.kind == porthole_base::kind::Kind::Node;
     let who = if who_is_named { say!(node, name) } else { say!(node_kubelet_log) };
     Candidate::critical(who.followed_by(does))
         .confidence(confidence)

@@ -1,6 +1,7 @@
 //! Probes that fail because of their own settings: the wrong port, the wrong protocol, or too little time to start.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::catalogue::said::Said;
 use crate::diagnose::families::probes::{budget_of, failed_probe};

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::strings::is_generated;
+use porthole_base::strings::is_generated;
+
 use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_rbac_grant as texts;

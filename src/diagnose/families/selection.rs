@@ -1,6 +1,7 @@
 //! Describes a selector that matches nothing: what it requires, which labels the likely target has, and the edit that fixes it.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_selection as texts;

@@ -1,6 +1,7 @@
 //! The services of a node: what each is for, whether it has recovered, and what follows if not.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;

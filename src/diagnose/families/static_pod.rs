@@ -1,6 +1,7 @@
 //! Shared by the rules about static pods of the control plane.
 
-use crate::base::i18n::thousands;
+use porthole_base::i18n::thousands;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;

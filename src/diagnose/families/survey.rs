@@ -1,6 +1,7 @@
 //! The commands that show what fails and what has changed in one namespace.
 
-use crate::base::command_line::CommandLine;
+use porthole_base::command_line::CommandLine;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_survey as texts;
 use crate::model::component::Role;

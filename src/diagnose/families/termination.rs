@@ -1,7 +1,8 @@
 //! How containers exited: the meaning of an exit code, and the fix for the last log lines.
 
-use crate::base::i18n::Text;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Text;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_termination as texts;
 use crate::diagnose::wording::entry_fix::fix;
@@ -58,7 +59,7 @@ fn placeholder_reason(container: &Container) -> Option<&str> {
 
 /// Whether a container was last killed for memory.
 pub fn out_of_memory(it: &Container) -> bool {
-    let is = |reason: &Option<crate::base::span::Seen<String>>| reason.as_ref().is_some_and(|it| it.value == "OOMKilled");
+    let is = |reason: &Option<porthole_base::span::Seen<String>>| reason.as_ref().is_some_and(|it| it.value == "OOMKilled");
     is(&it.reason) || is(&it.last_reason)
 }
 

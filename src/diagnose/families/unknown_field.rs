@@ -3,9 +3,10 @@
 pub(crate) mod explanation;
 pub(crate) mod mismatch;
 
+use porthole_base::span::Span;
+
 use self::explanation::{Explanation, explain};
 use self::mismatch::Mismatch;
-use crate::base::span::Span;
 use crate::diagnose::facts::api_fields::{Shape, newest, root_type};
 use crate::diagnose::families::refused_pods::between;
 use crate::model::spec::{Content, Node};

@@ -1,6 +1,7 @@
 //! Kubelet versions compared with the API server.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_version_skew as texts;

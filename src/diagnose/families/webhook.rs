@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_webhook as texts;

@@ -3,7 +3,8 @@
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
-use crate::base::time::{HOUR_SECS, Stamp};
+use porthole_base::time::{HOUR_SECS, Stamp};
+
 use crate::diagnose::prelude::*;
 use crate::model::graph::{Break, Relation};
 use crate::model::spec::{Node, Selector};

@@ -1,6 +1,7 @@
 //! Failing requests that nothing explains probably follow from a workload that is down nearby. Many calls leave no trace in the text.
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::families::leftovers::{has_failed_for_long, is_forgotten};
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Fault, Faults, Key};

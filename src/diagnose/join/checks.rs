@@ -1,6 +1,7 @@
 //! A check that the user ran after seeing a fault, such as `ls` or `kubectl exec`, fails because of that fault. It is no second incident.
 
-use crate::base::command_line::{CommandLine, without_pod_kind};
+use porthole_base::command_line::{CommandLine, without_pod_kind};
+
 use crate::diagnose::families::reported::is_failed_check;
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES};

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::stem_of;
-use crate::base::strings::is_generated;
+use porthole_base::kind::stem_of;
+use porthole_base::strings::is_generated;
+
 use crate::diagnose::families::relatives::missing_objects;
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES};

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::families::dns::no_nodes;

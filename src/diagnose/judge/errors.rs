@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::order::SharedSort;
-use crate::base::strings::{template_of, truncate};
+use porthole_base::order::SharedSort;
+use porthole_base::strings::{template_of, truncate};
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Speaker;

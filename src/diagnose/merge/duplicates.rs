@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::stem_of;
+use porthole_base::kind::stem_of;
+
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::SourceId;
+use porthole_base::span::SourceId;
+
 use crate::catalogue::target::server_of_exception;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;

@@ -1,6 +1,8 @@
 //! What the text says against a connection that passes every hop. An assumption must not contradict the input.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::reach::{Hop, Outcome, Stage};
 use crate::diagnose::read::Input;
@@ -9,7 +11,6 @@ use crate::model::cluster::Cluster;
 use crate::model::graph::{End, Policies};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Spec, may_be_same_namespace};
-use crate::phrase;
 
 /// The rule that knows on which ports official images listen.
 const PORT_RULE: &str = "stock-image-misused";

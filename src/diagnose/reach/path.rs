@@ -1,9 +1,11 @@
 //! Follows a connection and records each hop.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::reach::target::Target;
 use crate::diagnose::reach::{Hop, Outcome, Stage, objections, wording};
@@ -13,7 +15,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{list_names, pod_line};
 use crate::model::spec::{Form, Selector, Spec};
-use crate::phrase;
 
 struct Path<'a> {
     cluster: &'a Cluster,

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::strings::truncate;
+
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Address, edit_distance};
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// Number of candidates that a message lists.
 const MAX_LISTED: usize = 8;

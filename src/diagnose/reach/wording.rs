@@ -1,12 +1,13 @@
 //! Sentences about what `NetworkPolicies` decide, for the hops of a connection and for the rules.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::model::graph::{Block, Direction, Doubt, Miss};
 use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, Selector};
-use crate::phrase;
 
 /// The line of the field that comes nearest to allowing the connection.
 pub(crate) fn nearest_line(block: &Block<'_>) -> Span {

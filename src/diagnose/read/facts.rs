@@ -4,8 +4,9 @@ mod answers;
 
 use std::cell::OnceCell;
 
-use crate::base::kind::Kind;
-use crate::base::strings::contains_word;
+use porthole_base::kind::Kind;
+use porthole_base::strings::contains_word;
+
 use crate::catalogue::fact::{Fact, Topic};
 use crate::catalogue::schema::Speaker;
 use crate::catalogue::target::{Target, kubelet_in};

@@ -1,6 +1,7 @@
 //! How a rule gets events, log lines and kubectl's answers. Those that are over are left out, unless it asks for the history.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::read::{Input, Message, Record};
 use crate::model::cluster::KubectlMessage;

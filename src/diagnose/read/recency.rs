@@ -1,6 +1,7 @@
 //! How long ago a container exited or a pod was evicted, and which of several events is the newest.
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::Input;
 use crate::diagnose::read::standing::is_old;

@@ -3,7 +3,8 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::scheduler::{self, Summary};
 pub(crate) use crate::catalogue::scheduler::{Reason, RefusalReason};
 use crate::model::cluster::Cluster;

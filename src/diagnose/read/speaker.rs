@@ -1,7 +1,8 @@
 //! Who wrote a message, inferred from its carrier.
 
-use crate::base::command_line::clients::NETWORK_CLIENTS;
-use crate::base::kind::Kind;
+use porthole_base::command_line::clients::NETWORK_CLIENTS;
+use porthole_base::kind::Kind;
+
 use crate::catalogue::schema::Speaker;
 use crate::catalogue::{OWN_SHELL, PEOPLE, container_start};
 use crate::diagnose::read::Record;

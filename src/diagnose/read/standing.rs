@@ -21,10 +21,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(crate) use events::{is_recent, lasted_secs};
 pub(crate) use logs::{ends_log, object_of_log, starts_after};
+use porthole_base::kind::Kind;
+use porthole_base::span::{SourceId, Span};
+use porthole_base::time::Stamp;
 
-use crate::base::kind::Kind;
-use crate::base::span::{SourceId, Span};
-use crate::base::time::Stamp;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Role;

@@ -1,8 +1,9 @@
 //! Withdraws the changes for objects that the user has changed since they were printed, and asks for the check instead.
 //! A rollback could undo the repair.
 
-use crate::base::command_line::CommandLine;
-use crate::base::span::Span;
+use porthole_base::command_line::CommandLine;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::restart::{is_change, is_restart};
 use crate::diagnose::result::diagnosis::Diagnosis;

@@ -1,6 +1,7 @@
 //! The commands that would show an incident's repair. They name workloads, because a repair replaces pods.
 
-use crate::base::strings::MASK;
+use porthole_base::strings::MASK;
+
 use crate::diagnose::families::wiring::{can_be_described, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{Failure, Needs, failures_of, writer_of};

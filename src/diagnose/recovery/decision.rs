@@ -1,7 +1,8 @@
 //! The one decision whether a fault is over. The verdict, the receipts, the drills and `diff` all get it from here.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::diagnose::recovery::State;
 use crate::diagnose::recovery::failure::{Failure, Needs};
 use crate::diagnose::recovery::gate::objection;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
-use crate::base::strings::{scheduled_run, split_last_part};
-use crate::base::time::HOUR_SECS;
+use porthole_base::span::Span;
+use porthole_base::strings::{scheduled_run, split_last_part};
+use porthole_base::time::HOUR_SECS;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, secs_to_outlive};
 use crate::diagnose::read::standing::is_old;

@@ -4,11 +4,12 @@ mod index;
 
 use std::collections::BTreeMap;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
 use crate::diagnose::recovery::State;
 use crate::diagnose::recovery::follow_up::index::Index;
 use crate::diagnose::recovery::outcome::Outcome;
@@ -21,7 +22,6 @@ use crate::model::health::Health;
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::on_lost_node;
-use crate::phrase;
 
 /// How many objects of an earlier finding are looked up in the new findings.
 const MAX_COMPARED_OBJECTS: usize = 16;

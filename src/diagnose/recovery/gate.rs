@@ -1,6 +1,7 @@
 //! The one gate before "Resolved". A proof counts only if it is from the same place, has passed the same test, and outlasts a relapse.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::course::MISSED_REPEATS;

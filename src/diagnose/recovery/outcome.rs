@@ -1,9 +1,8 @@
 //! What a newer output does to an earlier finding or incident. The verdict, the receipts, `diff` and Compare all use these values.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
 use serde::{Deserialize, Serialize};
-
-use crate::base::i18n::Text;
-use crate::text;
 
 /// In a comparison, incidents of equal severity are listed in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Record;

@@ -7,8 +7,9 @@ pub(super) mod runs;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
-use crate::base::time::age;
+use porthole_base::span::Span;
+use porthole_base::time::age;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{back_off_secs, is_shown, needed_run_secs};
 use crate::diagnose::recovery::restart::Restarts;

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use crate::base::command_line::CommandLine;
-use crate::base::span::{SourceId, Span};
-use crate::base::strings::without_ordinal;
+use porthole_base::command_line::CommandLine;
+use porthole_base::span::{SourceId, Span};
+use porthole_base::strings::without_ordinal;
+
 use crate::diagnose::prelude::*;
 use crate::model::identity::WorkloadId;
 use crate::model::provenance::Origin;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
 use crate::diagnose::recovery::check::{Check, check};

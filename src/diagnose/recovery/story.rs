@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::time::age;
+use porthole_base::i18n::Phrase;
+use porthole_base::time::age;
+
 use crate::diagnose::judge::all_clear::Doubted;
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::check::Check;

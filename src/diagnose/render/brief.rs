@@ -3,15 +3,16 @@
 //! The words follow the structure of the title, so they cannot contradict it: the innermost reason that has words wins. Rules and
 //! entries declare theirs as `brief`. An entry without one has the main part of its title.
 
-use crate::base::i18n::Phrase;
-use crate::base::sentences::MAX_BRIEF_CHARS;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::sentences::MAX_BRIEF_CHARS;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::brief::main_part;
 use crate::diagnose::prelude::*;
 use crate::diagnose::render::title::capitalize;
 use crate::diagnose::texts::BRIEFS;
 use crate::diagnose::wording::{Joint, Values};
-use crate::phrase;
 
 /// A longer name or path would hide the words around it.
 const MAX_VALUE_CHARS: usize = 24;

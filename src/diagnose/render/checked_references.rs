@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::families::wiring::{described, manifests};
 use crate::diagnose::result::diagnosis::Gap;
@@ -10,7 +12,6 @@ use crate::model::cluster::{Cluster, is_bare_value};
 use crate::model::graph::{Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 
 /// How many references are named, and how many kinds of absent objects are asked for.
 const MAX_NAMED: usize = 4;

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::{Phrase, thousands};
-use crate::base::kind::Kind;
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::catalogue::PEOPLE;
 use crate::diagnose::render::checked_references;
 use crate::model::cluster::Cluster;
 use crate::model::query::pods::list_names;
 use crate::model::remarks::RequestCount;
-use crate::phrase;
 
 /// How many kinds are counted by name; the others are counted together.
 const MAX_KINDS: usize = 6;

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::render::impact::Topic;
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Reference, Relation};
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// How many callers, and how many hosts, are named.
 const MAX_NAMED: usize = 3;

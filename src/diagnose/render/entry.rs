@@ -1,6 +1,7 @@
 //! The texts of a catalogue entry on its own, for the reference.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::catalogue::entries::entry;
 use crate::catalogue::entry::EntryText;
 

@@ -1,5 +1,7 @@
 //! The errors that are in no finding, as the report lists them.
 
+use porthole_base::phrase;
+
 use crate::catalogue::PEOPLE;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::ask_speaker;
@@ -12,7 +14,6 @@ use crate::diagnose::result::unexplained::Unexplained;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::statement::Carrier;
-use crate::phrase;
 
 pub(super) fn unexplained(cluster: &Cluster, group: &ErrorGroup<'_>) -> Unexplained {
     let subject = subject(group);

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::fixed_words;
 use crate::diagnose::families::container_start::start_error;
 use crate::diagnose::families::image_pull::named_registry;

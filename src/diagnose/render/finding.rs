@@ -1,6 +1,7 @@
 //! Turns a candidate into a finding, and a suggestion into a step.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::command::Suggestion;

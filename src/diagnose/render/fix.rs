@@ -1,9 +1,10 @@
 //! A [`Fix`] as text: one sentence after the other, or lines on which the commands stand alone.
 
-use crate::base::i18n::{Lang, Phrase, Text};
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::diagnose::command::complete::CHANGES_MARK;
 use crate::diagnose::result::fix::{Clause, Fix, FixCommand, FixLine, Piece, Prose};
-use crate::{phrase, text};
 
 /// A shorter command that only reads stays in its sentence.
 const MIN_OWN_LINE_LEN: usize = 32;

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::diagnose::families::survey;
 use crate::diagnose::render::missing_input::application_pod;
@@ -10,7 +12,6 @@ use crate::diagnose::result::finding::Step;
 use crate::diagnose::wording::Worded;
 use crate::model::cluster::Cluster;
 use crate::model::identity::node_of_host;
-use crate::phrase;
 
 /// The overviews that the text lacks. Empty unless the text shows that kubectl works.
 pub(super) fn wider_search(cluster: &Cluster) -> Vec<Step> {

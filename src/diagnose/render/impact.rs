@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::Set;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::Set;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::families::hanging::unreplaced;
 use crate::diagnose::rank::{is_not_ready, pods_down};
 use crate::diagnose::render::dependents;
@@ -17,7 +19,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::replicas::{Replicas, Serving};
 use crate::model::records::Record;
-use crate::phrase;
 
 /// How many workloads and Services are named.
 const MAX_NAMED: usize = 3;

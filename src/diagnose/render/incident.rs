@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::catalogue::schema::Tag;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
@@ -18,7 +20,6 @@ use crate::diagnose::result::incident::{Effect, Incident};
 use crate::model::cluster::Cluster;
 use crate::model::identity::{Basis, WorkloadId};
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// One outage can fire hundreds of alerts.
 const MAX_REPORTED: usize = 3;

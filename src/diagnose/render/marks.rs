@@ -1,7 +1,9 @@
 //! Gives a finding its failing call, its log and its times.
 
-use crate::base::kind::Kind;
-use crate::base::strings::truncate;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::reported::{failed_request, is_reported, namespace_of};
@@ -16,7 +18,6 @@ use crate::diagnose::views::namespace_filter::is_of_platform;
 use crate::model::identity::{Basis, WorkloadId, whole_of};
 use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
-use crate::phrase;
 
 /// Every pod of a large workload can be an effect.
 const MAX_REPLICAS: usize = 32;

@@ -1,8 +1,10 @@
 //! What the text does not cover, and the command that would show it.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::families::survey::{examined_application, objects, recent_logs};
 use crate::diagnose::families::wiring::can_be_described;
@@ -13,7 +15,6 @@ use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::{pod_status, pods_of};
 use crate::model::spec::Form;
-use crate::phrase;
 
 /// The gaps, most useful first.
 pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {

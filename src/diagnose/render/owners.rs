@@ -3,16 +3,17 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::{SourceId, Span};
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::{SourceId, Span};
+
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::read::Input;
 use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::diagnose::views::chain_steps::is_same_line;
 use crate::model::object_ref::{NODE, ObjectRef};
 use crate::model::pod::Pod;
-use crate::phrase;
 
 /// How many objects and lines of a finding are compared. The report shows fewer lines than that.
 const MAX_COMPARED: usize = 12;

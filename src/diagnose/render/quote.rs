@@ -5,9 +5,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use crate::base::failure::{Strength, has_phrase};
-use crate::base::order::SharedSort;
-use crate::base::strings::cells_of;
+use porthole_base::failure::{Strength, has_phrase};
+use porthole_base::order::SharedSort;
+use porthole_base::strings::cells_of;
+
 use crate::catalogue::fixed_words;
 use crate::catalogue::schema::Role;
 use crate::diagnose::read::innermost_error::innermost;

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::rank::{Loss, Rank};
 use crate::diagnose::read::standing::Resolution;
 use crate::diagnose::render::Reasoned;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::trace::Decision;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// How many decisions are listed.
 const MAX_DECISIONS: usize = 20;

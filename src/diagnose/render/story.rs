@@ -1,6 +1,7 @@
 //! What an incident says beyond its root, in words.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::diagnose::advise::causes::alternatives;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::Suggestion;

@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::strings::{has_random_end, without_ordinal};
+use porthole_base::strings::{has_random_end, without_ordinal};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::render_subject as texts;
 use crate::model::component::Placement;

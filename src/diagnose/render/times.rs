@@ -1,7 +1,9 @@
 //! Dates a finding: the rollout of its workload, its first and last message, and its failing requests.
 
-use crate::base::i18n::Text;
-use crate::base::time::{Clock, Stamp};
+use porthole_base::i18n::Text;
+use porthole_base::text;
+use porthole_base::time::{Clock, Stamp};
+
 use crate::catalogue::probe::Probe;
 use crate::diagnose::candidate::phase::of_message;
 use crate::diagnose::prelude::*;
@@ -12,7 +14,6 @@ use crate::model::event::Event;
 use crate::model::identity::whole_of;
 use crate::model::quantity::milli;
 use crate::model::rollout::Rollout;
-use crate::text;
 
 /// A finding can quote the same error from thousands of pods.
 const MAX_MESSAGES: usize = 16;

@@ -1,8 +1,9 @@
 //! Finishes a title: its subject, its first letter and its end.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::wording::Wording;
-use crate::phrase;
 
 /// Prefixes the title with its subject; `who` is empty if the subject is unknown. A container often has the name of its
 /// workload, so that name in the title does not stand for a pod.
@@ -60,8 +61,9 @@ pub(super) fn capitalize(text: String) -> String {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::i18n::Phrase;
+
     use super::trim_end;
-    use crate::base::i18n::Phrase;
 
     #[test]
     fn no_title_ends_in_a_colon() {

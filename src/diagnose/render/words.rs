@@ -1,14 +1,15 @@
 //! A [`Wording`] → its sentence in both languages. Values are inserted last, so nothing here edits the user's words.
 
-use crate::base::i18n::{Phrase, fill};
-use crate::base::placeholders::as_rendered;
+use porthole_base::i18n::{Phrase, fill};
+use porthole_base::phrase;
+use porthole_base::placeholders::as_rendered;
+
 use crate::catalogue::entry::{fill_slots, remove_spaces_in_chinese};
 use crate::diagnose::command::complete::quote_in;
 use crate::diagnose::render::title::with_subject;
 use crate::diagnose::result::fix::Fix;
 use crate::diagnose::wording::{Joint, Noun, Values, Wording};
 use crate::model::object_ref::{NAME, NODE, POD};
-use crate::phrase;
 
 const POD_NOUNS: [&str; 4] = ["The pod ", "the pod ", "Pod ", "pod "];
 
@@ -135,8 +136,9 @@ impl Noun {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::text;
+
     use super::*;
-    use crate::text;
 
     #[test]
     fn an_unknown_name_becomes_a_noun_and_other_values_stay() {

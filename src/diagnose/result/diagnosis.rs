@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
 use crate::diagnose::result::dismissal::Dismissed;
 use crate::diagnose::result::finding::{Evidence, Finding, Severity, Step};
 use crate::diagnose::result::incident::Incident;

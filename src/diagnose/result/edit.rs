@@ -4,10 +4,10 @@ pub(crate) mod patch;
 mod rewrite;
 mod scalars;
 
+use porthole_base::span::Span;
+use porthole_base::strings::MASK;
 use serde::{Deserialize, Serialize};
 
-use crate::base::span::Span;
-use crate::base::strings::MASK;
 use crate::diagnose::result::edit::rewrite::only;
 use crate::model::spec::{Node, Spec};
 

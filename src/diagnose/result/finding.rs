@@ -1,9 +1,9 @@
 //! What a rule found, with its evidence.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
 use crate::catalogue::entries::entry;
 use crate::catalogue::schema::Tag;
 use crate::diagnose::recovery::PastIncident;
@@ -65,7 +65,7 @@ pub enum Place {
 
 /// How a sentence names the node of a [`Place`]. `NODE` stands for one whose name the text does not show.
 pub(crate) fn node_in_words(node: &str) -> Phrase {
-    if node == NODE { crate::phrase!("the affected node", "相关节点") } else { Phrase::untranslated(node) }
+    if node == NODE { porthole_base::phrase!("the affected node", "相关节点") } else { Phrase::untranslated(node) }
 }
 
 /// A proof can have a line for each pod, so comparing a new line with all others would take quadratic time.

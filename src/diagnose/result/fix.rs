@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
+use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::command::Command;
 use crate::diagnose::result::finding::Finding;
 

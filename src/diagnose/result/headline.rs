@@ -1,12 +1,13 @@
 //! The first line of the answer. The page, the terminal, the summary and the JSON report all take it from here.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::text;
+
 use crate::diagnose::recovery::State;
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::diagnose::result::verdict::Verdict;
-use crate::text;
 
 /// The headline when checks ran and found no fault.
 pub const NO_FAULT: Text = text!("No fault found in this text", "这些文本中没有发现故障");

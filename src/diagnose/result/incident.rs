@@ -1,8 +1,8 @@
 //! An incident: findings joined by cause and effect.
 
+use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::finding::{Confidence, Severity, Step};
 use crate::model::object_ref::ObjectRef;
 

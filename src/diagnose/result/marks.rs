@@ -1,9 +1,9 @@
 //! What the pictures and the short answer need to know about a finding, beyond its objects and its lines.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
 use crate::diagnose::recovery::PastIncident;
 use crate::diagnose::result::finding::Step;
 use crate::diagnose::result::fix::Fix;

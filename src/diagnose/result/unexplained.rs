@@ -1,12 +1,12 @@
 //! Errors in the text that nothing explains. They are always shown.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::diagnose::result::finding::{Evidence, Step};
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// An error in the text without a known meaning.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,6 +1,7 @@
 //! The verdict that sums up a diagnosis.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 
 /// The overall result.

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_advertise_address_conflict as texts;
 use crate::model::component::Role;

@@ -1,7 +1,8 @@
 //! kubectl refuses the certificate of the API server: it has expired or is not valid yet. `kubeadm certs check-expiration` lists those of
 //! the whole control plane, with `<invalid>` as the residual time of expired ones.
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::catalogue::validity::Validity;
 use crate::diagnose::command::complete::is_managed_host;
 use crate::diagnose::families::kubectl_errors;

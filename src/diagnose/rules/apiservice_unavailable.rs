@@ -1,6 +1,7 @@
 //! An aggregated API is not available.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiservice_unavailable as texts;

@@ -1,6 +1,7 @@
 //! Calico nodes do not exchange routes, because their BGP sessions are down.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::said::Said;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_bgp_not_established as texts;

@@ -1,6 +1,7 @@
 //! A Certificate of cert-manager is not issued, or an ACME check for one fails.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_certmanager_not_ready as texts;

@@ -3,9 +3,10 @@
 mod difference;
 mod pairs;
 
+use porthole_base::strings::truncate;
+
 use self::difference::{Difference, Field};
 use self::pairs::Pair;
-use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_claim_misses_volume as texts;

@@ -1,6 +1,7 @@
 //! API servers reject a client whose certificate has expired, often a kubelet.
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_client_cert_expired as texts;

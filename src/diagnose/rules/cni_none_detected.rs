@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::dns::servers;
 use crate::diagnose::families::pod_network::{dns_waits, is_absent};
 use crate::diagnose::prelude::*;

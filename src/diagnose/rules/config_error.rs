@@ -1,6 +1,7 @@
 //! A container cannot be created from its configuration: a ConfigMap, Secret or key is missing.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;

@@ -1,6 +1,7 @@
 //! Control-plane components run versions that do not work together.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_controlplane_image_version_skew as texts;

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::thousands;
-use crate::base::span::{Seen, Span};
-use crate::base::strings::{has_random_end, truncate, without_generated};
+use porthole_base::i18n::thousands;
+use porthole_base::span::{Seen, Span};
+use porthole_base::strings::{has_random_end, truncate, without_generated};
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::container_start;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
-use crate::base::strings::scheduled_run;
-use crate::base::time::{age, parse_age};
+use porthole_base::span::Span;
+use porthole_base::strings::scheduled_run;
+use porthole_base::time::{age, parse_age};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cron_runs_pile_up as texts;
 use crate::model::identity::WorkloadId;

@@ -85,6 +85,6 @@ fn waits(cluster: &Cluster, it: &Other) -> bool {
     it.signing() == Signing::Pending && cluster.age_of(it).is_none_or(|age| age >= GRACE_SECS)
 }
 
-fn line(it: &Other) -> crate::base::span::Span {
+fn line(it: &Other) -> porthole_base::span::Span {
     it.sightings.first().copied().unwrap_or_default()
 }

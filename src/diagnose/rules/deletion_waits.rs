@@ -1,6 +1,7 @@
 //! An object is marked for deletion, and one of its finalizers keeps it.
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_deletion_waits as texts;
 

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::entry::Harm;
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::log_findings::quote_error;

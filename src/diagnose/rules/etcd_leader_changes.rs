@@ -1,6 +1,7 @@
 //! etcd keeps electing a new leader.
 
-use crate::base::time::DAY_SECS;
+use porthole_base::time::DAY_SECS;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_leader_changes as texts;

@@ -1,6 +1,7 @@
 //! A control-plane node has no etcd pod, while the others have one.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_member_missing as texts;
 use crate::model::identity::{is_same_host, node_of_host};

@@ -1,6 +1,7 @@
 //! A binary was built for a different CPU architecture from its node's.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_exec_format_error as texts;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::termination::out_of_memory;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};

@@ -1,7 +1,8 @@
 //! A container was killed because it ran out of memory.
 
-use crate::base::span::Span;
-use crate::base::time::HOUR_SECS;
+use porthole_base::span::Span;
+use porthole_base::time::HOUR_SECS;
+
 use crate::diagnose::families::termination::{failing, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;

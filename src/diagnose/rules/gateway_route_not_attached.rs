@@ -1,8 +1,9 @@
 //! No listener of its Gateway accepts a route of the Gateway API.
 //! Source: kubernetes-sigs/gateway-api, `apis/v1`: `ParentReference`, `Listener` and `AllowedRoutes`.
 
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_gateway_route_not_attached as texts;

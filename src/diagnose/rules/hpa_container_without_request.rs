@@ -1,7 +1,8 @@
 //! An autoscaler has a utilization target for a resource that a container of its workload does not request.
 
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::said::Said;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;

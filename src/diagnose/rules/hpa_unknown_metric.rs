@@ -1,6 +1,7 @@
 //! A `HorizontalPodAutoscaler` cannot read a metric, or its target does not exist.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hpa_unknown_metric as texts;
 use crate::model::event::Event;
@@ -105,7 +106,7 @@ fn blind(input: &Input<'_>) -> Vec<Blind> {
     let note = || say!(note_metric_unknown);
     let mut found = Vec::new();
     for hpa in input.others_of(&Kind::HorizontalPodAutoscaler) {
-        let young = hpa.at("summary.age").and_then(|it| crate::base::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
+        let young = hpa.at("summary.age").and_then(|it| porthole_base::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
         // Scaled to zero: no pod has a metric.
         let off = hpa.at("status.currentReplicas").is_some_and(|it| it.value == "0")
             || hpa.condition("ScalingActive").is_some_and(|it| it.reason == "ScalingDisabled");

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;

@@ -1,6 +1,7 @@
 //! An Ingress has no address: no controller serves it, or its controller fails.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_no_address as texts;

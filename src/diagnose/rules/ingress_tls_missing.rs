@@ -1,6 +1,7 @@
 //! An Ingress names a Secret for TLS that does not exist.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::command::shell_quote::quote_value;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_tls_missing as texts;

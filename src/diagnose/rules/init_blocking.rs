@@ -1,6 +1,7 @@
 //! A pod waits for an init container that does not finish.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::init_wait::{awaited_service, init_progress, running_init_container};
 use crate::diagnose::prelude::*;

@@ -3,7 +3,8 @@
 
 mod credential;
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_istio_host_not_in_gateway as texts;

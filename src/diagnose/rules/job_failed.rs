@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
-use crate::base::strings::scheduled_run;
+use porthole_base::span::Span;
+use porthole_base::strings::scheduled_run;
+
 use crate::diagnose::families::jobs::job_failure;
 use crate::diagnose::families::log_findings::{quote_error, worst_line};
 use crate::diagnose::prelude::*;

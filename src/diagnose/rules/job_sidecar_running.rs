@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::strings::scheduled_run;
+use porthole_base::strings::scheduled_run;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_job_sidecar_running as texts;
 use crate::model::pod::Container;

@@ -1,6 +1,7 @@
 //! Controller manager and scheduler restart every day: they exit whenever they lose their lease.
 
-use crate::base::time::DAY_SECS;
+use porthole_base::time::DAY_SECS;
+
 use crate::diagnose::families::lease_churn::{churning, latest_restart, lease_holders, lost, restarts_often};
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;

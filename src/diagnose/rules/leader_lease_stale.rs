@@ -1,7 +1,8 @@
 //! The lease of the scheduler or the controller manager is no longer renewed.
 
-use crate::base::span::Span;
-use crate::base::time::Stamp;
+use porthole_base::span::Span;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_lease_stale as texts;
 use crate::diagnose::wording::duration::duration;

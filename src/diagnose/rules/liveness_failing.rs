@@ -1,6 +1,7 @@
 //! The kubelet kills a container because its liveness or startup probe fails.
 
-use crate::base::time::HOUR_SECS;
+use porthole_base::time::HOUR_SECS;
+
 use crate::catalogue::container_start::{Setback, container, setback};
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;

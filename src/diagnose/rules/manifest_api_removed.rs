@@ -1,6 +1,7 @@
 //! The API server does not serve the `apiVersion` and `kind` of a manifest: the version was removed, or one of the two is wrong.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::facts::api_fields::{ServedKind, newest, root_type, served_kinds};
 use crate::diagnose::facts::api_versions::{Removal, removal};
 use crate::diagnose::facts::releases::minor;

@@ -1,6 +1,7 @@
 //! A manifest does not fit the schema of its kind: a field is misspelt, misplaced or of the wrong type, or `apiVersion` is missing.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::facts::api_fields::{Shape, newest, release, root_type};
 use crate::diagnose::families::unknown_field::explanation::{Explanation, explain};
 use crate::diagnose::families::unknown_field::mismatch::{Mismatch, mismatches};

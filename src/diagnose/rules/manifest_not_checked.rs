@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::is_foreign;
-use crate::base::span::Span;
-use crate::base::strings::folders_of;
-use crate::base::strings::truncate;
+use porthole_base::kind::is_foreign;
+use porthole_base::span::Span;
+use porthole_base::strings::folders_of;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_not_checked as texts;

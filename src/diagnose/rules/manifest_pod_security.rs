@@ -4,7 +4,8 @@ mod controls;
 
 use std::collections::BTreeSet;
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::families::wiring::{described, dry_run, is_unchosen, is_working};
 use crate::diagnose::prelude::*;

@@ -17,8 +17,9 @@ mod workloads;
 
 use std::collections::BTreeSet;
 
+use porthole_base::strings::truncate;
+
 use self::fault::Fault;
-use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused as texts;

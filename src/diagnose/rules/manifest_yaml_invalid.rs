@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::wiring::dry_run;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_yaml_invalid as texts;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;

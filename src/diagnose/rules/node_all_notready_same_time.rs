@@ -34,7 +34,7 @@ fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Candidate> {
     let evidence = rest.iter().fold(Proof::new(span(first), say!(note_unknown, name = first.id.name)), |proof, node| {
         proof.and(span(node), say!(note_same_time, name = node.id.name))
     });
-    let at = first.conditions.get("Ready").and_then(|it| it.value.since).map(crate::base::time::Stamp::utc).unwrap_or_default();
+    let at = first.conditions.get("Ready").and_then(|it| it.value.since).map(porthole_base::time::Stamp::utc).unwrap_or_default();
     Some(
         Candidate::critical(say!(title, n = nodes.len(), all = cluster.nodes.len()))
             .likely()

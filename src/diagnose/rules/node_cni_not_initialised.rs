@@ -1,6 +1,7 @@
 //! A node is not Ready because it has no pod network, with the network agent that fails there.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_cni_not_initialised as texts;

@@ -1,6 +1,7 @@
 //! A node's STATUS is not Ready, and the text does not show why.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_not_ready as texts;
 use crate::model::node::Node;

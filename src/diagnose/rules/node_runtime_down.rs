@@ -1,6 +1,7 @@
 //! A node is not Ready because its container runtime does not answer the kubelet.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::said::Said;
 use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;

@@ -1,7 +1,8 @@
 //! The kubelet, the container runtime or another service of a node exits, is killed or does not finish starting.
 
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::log_findings::excerpt;
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, is_up, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::prelude::*;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_unknown_lost_heartbeat as texts;

@@ -1,6 +1,7 @@
 //! OLM has a new version of an operator ready, and waits for someone to approve it.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_olm_approval_waits as texts;

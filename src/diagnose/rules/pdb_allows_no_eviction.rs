@@ -1,6 +1,7 @@
 //! The manifest of a `PodDisruptionBudget` requires all the replicas that its workloads declare.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pdb_allows_no_eviction as texts;

@@ -1,6 +1,7 @@
 //! Pods were evicted by the kubelet.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::catalogue::eviction::{Pressure, pressures};
 use crate::catalogue::stated::states;
 use crate::diagnose::families::evictions::evicted_workloads;

@@ -2,8 +2,9 @@
 
 use std::cmp::Reverse;
 
-use crate::base::i18n::Text;
-use crate::base::time::age;
+use porthole_base::i18n::Text;
+use porthole_base::time::age;
+
 use crate::catalogue;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;

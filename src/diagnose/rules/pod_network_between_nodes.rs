@@ -1,6 +1,7 @@
 //! The user's own test from one pod gets no answer from a ready pod on another node.
 
-use crate::base::command_line::without_pod_kind;
+use porthole_base::command_line::without_pod_kind;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::rules_pod_network_between_nodes as texts;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::catalogue::{Circumstances, find};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_sandbox_failed as texts;

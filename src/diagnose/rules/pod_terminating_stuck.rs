@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::hanging::{leaving, since, together};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_terminating_stuck as texts;

@@ -21,7 +21,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
     let name = crate::model::query::storage::claim_name(claim);
     let event = pending_event(cluster, claim).filter(|it| it.reason == "ExternalProvisioning")?;
     let driver = crate::model::query::storage::event_driver(event)?;
-    let age = claim.known_at("summary.age").and_then(|it| crate::base::time::parse_age(&it.value));
+    let age = claim.known_at("summary.age").and_then(|it| porthole_base::time::parse_age(&it.value));
     if age.or(event.first_age_secs).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }

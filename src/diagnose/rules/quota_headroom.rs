@@ -1,6 +1,7 @@
 //! A `ResourceQuota` has less than a tenth left.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_quota_headroom as texts;
 use crate::model::graph::{Break, Reference};

@@ -5,8 +5,9 @@ mod script;
 
 use std::collections::BTreeMap;
 
+use porthole_base::strings::truncate;
+
 use self::request::{Request, Scope};
-use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_rbac_command_denied as texts;

@@ -1,7 +1,8 @@
 //! A custom resource has been progressing, short of replicas or without a status for too long.
 
-use crate::base::span::Span;
-use crate::base::time::age;
+use porthole_base::span::Span;
+use porthole_base::time::age;
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;

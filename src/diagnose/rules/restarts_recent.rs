@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::time::{DAY_SECS, HOUR_SECS};
+use porthole_base::time::{DAY_SECS, HOUR_SECS};
+
 use crate::diagnose::families::last_run::back_off_secs;
 use crate::diagnose::families::lease_churn::{churning, restarting_holders};
 use crate::diagnose::families::name_list::name_list;

@@ -1,6 +1,7 @@
 //! Pods of several workloads on one node restarted together: the node or its runtime was restarted.
 
-use crate::base::time::age;
+use porthole_base::time::age;
+
 use crate::diagnose::families::reboot::{Reboot, WINDOW_SECS, reboot};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_restarts_synchronised as texts;

@@ -1,6 +1,7 @@
 //! The nodes that a pod may use have a taint that it does not tolerate, or are cordoned.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, cordoned_matches, counts};
 use crate::diagnose::prelude::*;

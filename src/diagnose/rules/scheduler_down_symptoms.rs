@@ -1,6 +1,7 @@
 //! Pods are Pending, and no scheduler has handled them.
 
-use crate::base::span::{Seen, Span};
+use porthole_base::span::{Seen, Span};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_scheduler_down_symptoms as texts;
 use crate::model::component::Role;

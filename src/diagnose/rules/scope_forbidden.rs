@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::strings::MASK;
+use porthole_base::strings::MASK;
+
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_scope_forbidden as texts;

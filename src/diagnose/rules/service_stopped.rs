@@ -1,6 +1,7 @@
 //! A systemd unit that the cluster needs is stopped, disabled or masked. Nothing restarts it.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::log_findings::excerpt;
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::prelude::*;

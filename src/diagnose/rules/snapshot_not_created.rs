@@ -1,6 +1,7 @@
 //! A snapshot waits for a CSI driver that does not create it.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_snapshot_not_created as texts;
 use crate::model::event::Event;

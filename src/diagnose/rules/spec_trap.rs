@@ -7,8 +7,9 @@ mod routes;
 mod services;
 mod trap;
 
+use porthole_base::strings::truncate;
+
 use self::trap::{Context, POD, Site, Trap};
-use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_spec_trap as texts;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::service_lb::{explains_own_pods, port_holder};
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;

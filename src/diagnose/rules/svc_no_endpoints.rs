@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::order::Map;
-use crate::base::span::Span;
+use porthole_base::order::Map;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::log_findings::log_proof;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_no_endpoints as texts;

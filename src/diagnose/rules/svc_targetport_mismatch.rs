@@ -1,6 +1,7 @@
 //! A Service targets a port that its pods do not have.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::diagnose::families::broken_names::serves_clients;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{described, has_hidden_settings, is_working, mentions_port};

@@ -1,6 +1,7 @@
 //! `kubectl top` shows a node or a pod at the limit of its CPU or memory.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::texts::rules_usage_at_limit as texts;

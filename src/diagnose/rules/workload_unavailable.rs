@@ -4,7 +4,8 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::prelude::*;

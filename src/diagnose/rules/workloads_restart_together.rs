@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::time::age;
+use porthole_base::time::age;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_workloads_restart_together as texts;
 use crate::model::identity::WorkloadId;

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::marks::Trouble;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 
 /// Two can fail alike by chance, and their own titles say more.
 const MIN_WORKLOADS: usize = 3;

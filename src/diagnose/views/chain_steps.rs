@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::order::SharedSort;
-use crate::base::span::{SourceId, Span};
+use porthole_base::order::SharedSort;
+use porthole_base::span::{SourceId, Span};
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::diagnose::result::incident::{Effect, Incident};

@@ -3,11 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::pod_status::PodState;
-use crate::base::time::{Stamp, age};
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::pod_status::PodState;
+use porthole_base::time::{Stamp, age};
+
 use crate::catalogue::schema::Tag;
 use crate::diagnose::command::Request;
 use crate::diagnose::families::hanging;
@@ -22,7 +24,6 @@ use crate::model::moment::{self, Grade, Moment, MomentKind};
 use crate::model::object_ref::{NODE, ObjectRef};
 use crate::model::pod::{BACK_OFF_CAP_SECS, Pod};
 use crate::model::query::pods::{on_lost_node, pod_status};
-use crate::phrase;
 
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;

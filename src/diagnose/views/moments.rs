@@ -2,12 +2,13 @@
 //!
 //! A label says only what happened at its time. The text may begin after the incident, so no moment is called its start.
 
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::time::Stamp;
+use porthole_base::{phrase, text};
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::time::Stamp;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;
@@ -18,7 +19,6 @@ use crate::model::moment::{Grade, Moment, MomentKind, moments_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::EarlierState;
-use crate::{phrase, text};
 
 const MAX_MOMENTS: usize = 5;
 

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;
@@ -10,7 +12,6 @@ use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::identity::role_of;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// Whether an object runs the control plane, the network or DNS.
 pub(crate) fn is_of_platform(cluster: &Cluster, id: &ObjectRef) -> bool {

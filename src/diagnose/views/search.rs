@@ -6,10 +6,10 @@ mod longer_tail;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::command_line::CommandLine;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::command_line::CommandLine;
-use crate::base::span::Span;
 use crate::diagnose::advise::find_name;
 use crate::diagnose::command::Request;
 use crate::diagnose::families::survey::{applications, examined_application, is_among_objects, log_options, objects, recent_logs};

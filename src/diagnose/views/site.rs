@@ -1,7 +1,8 @@
 //! Where in a cluster a finding happens: from the site that its rule or entry declares, the kind and role of its subject, and who wrote its line.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::catalogue::entries::entry;
 pub(crate) use crate::catalogue::schema::Site;
 use crate::catalogue::schema::Tag;

@@ -1,6 +1,7 @@
 //! The title of a candidate from the catalogue: what failed, and why. It lacks the subject, so it is the same for duplicates.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::Meaning;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::complaint::is_of_people;

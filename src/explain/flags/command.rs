@@ -1,6 +1,6 @@
 //! Splits a container's command into flags and values, by Go's flag syntax.
 
-use crate::base::span::{Seen, Span};
+use porthole_base::span::{Seen, Span};
 
 /// A flag in a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,8 +81,9 @@ fn unquoted(value: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::span::SourceId;
+
     use super::*;
-    use crate::base::span::SourceId;
 
     fn entries(words: &[&str]) -> Vec<Seen<String>> {
         let mut start = 0;

@@ -1,8 +1,9 @@
 //! Judges the values of flags that several components share.
 
+use porthole_base::text;
+
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;
-use crate::text;
 
 pub fn feature_gates(value: &str, _: &Command<'_>) -> Option<Opinion> {
     value.contains("AllAlpha=true").then_some(())?;

@@ -1,7 +1,8 @@
 //! Settings in the `ConfigMaps` of kubeadm: `kubelet-config` for every kubelet, `kube-proxy` for every kube-proxy.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+
 use crate::diagnose::result::finding::Evidence;
 use crate::explain::explanation::FlagNote;
 use crate::explain::flags::command::{Command, Given};
@@ -86,8 +87,9 @@ fn plain(value: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::span::Span;
+
     use super::*;
-    use crate::base::span::Span;
     use crate::explain::explanation::Verdict;
 
     #[test]

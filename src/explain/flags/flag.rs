@@ -1,9 +1,10 @@
 //! An entry in a catalogue of flags.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::phrase;
+
 use crate::explain::explanation::Verdict;
 use crate::explain::flags::command::Command;
-use crate::phrase;
 
 /// The judgement of a value, with a reason if that adds to the flag's meaning.
 #[derive(Clone, Debug, PartialEq, Eq)]

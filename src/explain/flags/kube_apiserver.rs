@@ -1,8 +1,9 @@
 //! Judges the values of kube-apiserver's flags.
 
+use porthole_base::{phrase, text};
+
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;
-use crate::{phrase, text};
 
 fn items(value: &str) -> impl Iterator<Item = &str> {
     value.split(',').map(str::trim).filter(|it| !it.is_empty())

@@ -1,8 +1,9 @@
 //! Judges the values of kube-controller-manager's flags.
 
+use porthole_base::text;
+
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;
-use crate::text;
 
 pub fn controllers(value: &str, _: &Command<'_>) -> Option<Opinion> {
     (!value.split(',').any(|it| it.trim() == "*")).then_some(())?;

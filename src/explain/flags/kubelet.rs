@@ -1,8 +1,9 @@
 //! Judges the values of the kubelet's flags.
 
+use porthole_base::{phrase, text};
+
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;
-use crate::{phrase, text};
 
 /// Warns about the main thresholds that are disabled because others are set.
 pub fn eviction_hard(value: &str, command: &Command<'_>) -> Option<Opinion> {

@@ -1,6 +1,7 @@
 //! A catalogue of flags, stored as one delimited string.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+
 use crate::explain::flags::flag::{Flag, Judge, JudgeAbsence};
 
 /// Ends a flag's name, and its default.

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::span::{SourceId, Span};
+
 use super::*;
-use crate::base::span::{SourceId, Span};
 use crate::explain::prose;
 
 fn command(flags: &[&str]) -> Vec<Seen<String>> {

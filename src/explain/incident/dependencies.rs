@@ -1,7 +1,9 @@
 //! The dependencies of a pod, including missing ones, and the objects that depend on the pod.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::incident::stage::Stage;
 use crate::explain::incident::{Form, Group, Item, State};
@@ -10,7 +12,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::workload_name;
-use crate::phrase;
 
 /// When a dependency is needed: the stage, and whether it comes last within it. Single variables are resolved after `envFrom`.
 /// Source: kubelet, `makeEnvironmentVariables`.

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::pod_status::PodState;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::pod_status::PodState;
+
 use crate::diagnose::command::command;
 use crate::diagnose::families::hanging::of_stateful_set;
 use crate::diagnose::result::finding::Finding;
@@ -18,7 +20,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{replica_set, workload_name};
-use crate::phrase;
 
 /// Maximum number of nodes, or of pods on one node, that are shown by name.
 const MAX_ITEMS: usize = 12;

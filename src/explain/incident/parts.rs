@@ -1,12 +1,13 @@
 //! The fallback for incidents without a specific picture: their findings, cause before effect.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::explain::incident::{Form, Group, Item, State};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// Maximum number of items shown.
 const MAX_ITEMS: usize = 8;

@@ -1,6 +1,7 @@
 //! Filters the picture of an incident down to the selected part.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::explain::incident::{Form, Group, Item};
 use crate::explain::inspection::Inspection;
 use crate::model::object_ref::ObjectRef;

@@ -6,11 +6,13 @@
 
 use std::cmp::Reverse;
 
-use crate::base::i18n::{Phrase, Text, thousands};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::pod_status::PodState;
-use crate::base::span::Span;
+use porthole_base::i18n::{Phrase, Text, thousands};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::pod_status::PodState;
+use porthole_base::span::Span;
+use porthole_base::{phrase, text};
+
 use crate::catalogue::probe::Probe;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::result::finding::Finding;
@@ -22,7 +24,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
 use crate::model::query::pods::pod_status;
 use crate::model::statement::{Carrier, Statement, statements_about};
-use crate::{phrase, text};
 
 /// Each stage with its name and description.
 const STAGES: [(Stage, Text, Text); 10] = [

@@ -1,9 +1,11 @@
 //! The chain of hops from client to server, with the broken one marked: to an API server, through a Service, or from a claim to its volume.
 //! Each hop whose state is unknown gets a command that checks it.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::Map;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::phrase;
+
 use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::result::finding::Finding;
@@ -15,7 +17,6 @@ use crate::model::pod::Pod;
 use crate::model::query::replicas::{pods_behind, shown_selector};
 use crate::model::query::storage::{claims_of, event_driver, pending_event, storage_class, volume_status as phase};
 use crate::model::topology::Presence;
-use crate::phrase;
 
 /// The chain for a finding, if its subject has one.
 pub fn group(cluster: &Cluster, root: &Finding) -> Option<Group> {

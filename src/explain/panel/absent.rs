@@ -1,5 +1,7 @@
 //! Explains an object that the text names without showing it: missing, or just not pasted.
 
+use porthole_base::{phrase, text};
+
 use crate::explain::incident::dependencies::missing;
 use crate::explain::incident::start::sources;
 use crate::explain::inspection::{Tone, Value};
@@ -9,7 +11,6 @@ use crate::model::cluster::Cluster;
 use crate::model::graph::Break;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
-use crate::{phrase, text};
 
 const MAX_PODS: usize = 100;
 

@@ -1,6 +1,8 @@
 //! Explains kubectl, the API endpoint and what the text does not cover.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;
@@ -10,7 +12,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pods_of};
 use crate::model::scope::Reach;
-use crate::phrase;
 
 /// Explains kubectl. That it printed anything proves that an API server answered.
 pub fn kubectl(draft: &mut Draft<'_>) {

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::command::command;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
@@ -13,7 +15,6 @@ use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
-use crate::{phrase, text};
 
 /// Maximum number of objects whose findings are collected.
 const MAX_OBJECTS: usize = 100;

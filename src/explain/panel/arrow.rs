@@ -1,12 +1,13 @@
 //! Explains an arrow of the application map, with the lines that prove it.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::{phrase, text};
+
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
 use crate::explain::panel::unknown;
 use crate::model::graph::{Reference, Relation, State};
 use crate::model::part::PartId;
-use crate::{phrase, text};
 
 /// An event can repeat a link many times.
 const MAX_PROOFS: usize = 4;

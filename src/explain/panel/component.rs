@@ -1,8 +1,10 @@
 //! Explains a component that belongs on a node but has no pod there in the text: the kubelet, a missing one, or one that was not listed.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::command::command;
 use crate::explain::articles::article_for;
 use crate::explain::flags::config::explain_config;
@@ -16,7 +18,6 @@ use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::topology::{ControlPlaneNode, Presence};
-use crate::phrase;
 
 /// Explains a component, by product id, on a node.
 pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::diagnose::command::fit_all;
 use crate::diagnose::result::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_about};

@@ -7,11 +7,13 @@ pub mod pod;
 mod records;
 mod relations;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::order::SharedSort;
-use crate::base::span::Seen;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Seen;
+use porthole_base::{phrase, text};
+
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::sentences;
 use crate::explain::panel::tone::{pod_tone, tone};
@@ -21,7 +23,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::{Condition, Pod};
 use crate::model::query::pods::{on_lost_node, pod_status};
-use crate::{phrase, text};
 
 /// Maximum number of items in a list.
 const MAX_ITEMS: usize = 60;

@@ -1,7 +1,9 @@
 //! Explains a group of objects: a namespace, the nodes of a zone.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::command::command;
 use crate::diagnose::families::pod_placement::place_pods;
 use crate::explain::articles::article_for;
@@ -16,7 +18,6 @@ use crate::model::node_group::value;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::list_names;
-use crate::{phrase, text};
 
 /// Explains the group of objects that share the value `name` of the property `by`.
 pub fn group(draft: &mut Draft<'_>, by: &str, name: &str) {

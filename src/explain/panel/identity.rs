@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::object::owned_pods;
 use crate::model::cluster::Cluster;
@@ -15,7 +17,6 @@ use crate::model::query::pods::list_names;
 use crate::model::recognise::images_of;
 use crate::model::records::{custom_kinds, record};
 use crate::model::spec::Spec;
-use crate::phrase;
 
 pub(super) fn add(draft: &mut Draft<'_>, part: &PartId) {
     let cluster = draft.cluster();

@@ -1,9 +1,11 @@
 //! Explains what happened to an object at one time.
 
-use crate::base::i18n::{Phrase, thousands};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::time::Stamp;
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
@@ -11,7 +13,6 @@ use crate::explain::panel::{sentences, unknown};
 use crate::explain::words::{ago, happened};
 use crate::model::moment::{Moment, MomentKind, moments_of, newest_time};
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// Simultaneous moments beyond this number are only counted.
 const MAX_MOMENTS: usize = 8;

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
@@ -15,7 +17,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::pod_status;
 use crate::model::topology::{ControlPlaneNode, Presence};
-use crate::phrase;
 
 const CONTROL_PLANE: [(Role, &str); 4] = [
     (Role::ApiServer, "kube-apiserver"),

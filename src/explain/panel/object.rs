@@ -1,7 +1,9 @@
 //! Explains an object that is neither pod nor node: what its kind is for, its fields, and what its conditions mean.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::flags::config;
 use crate::explain::glossary::{TermKind, term_meaning};
@@ -11,7 +13,6 @@ use crate::explain::panel::{facts, sentences};
 use crate::model::cluster::Other;
 use crate::model::identity::UNKNOWN_KIND;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// Maximum number of fields shown.
 const MAX_FIELDS: usize = 8;

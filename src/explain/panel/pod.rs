@@ -1,8 +1,10 @@
 //! Explains a pod.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::pod_status::PodState;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::pod_status::PodState;
+
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::articles::named;
 use crate::explain::flags;
@@ -17,7 +19,6 @@ use crate::model::pod::{Container, Pod};
 use crate::model::products;
 use crate::model::query::pods::{member_of, pod_line, pod_reason, pod_status, pods_of};
 use crate::model::topology::Presence;
-use crate::phrase;
 
 /// The id of the article on a pod's state, or of the general one. The `NotReady` article is about nodes, so it is skipped.
 fn article(pod: &Pod) -> &'static str {

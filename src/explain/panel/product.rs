@@ -1,6 +1,8 @@
 //! Explains all pods of one product, which the picture shows as one card.
 
-use crate::base::i18n::thousands;
+use porthole_base::i18n::thousands;
+use porthole_base::phrase;
+
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{pod, sentences, unknown};
@@ -11,7 +13,6 @@ use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::query::pods::pod_line;
 use crate::model::records::{naming_record, record, record_of_pod};
-use crate::phrase;
 
 /// Explains a product by its id.
 pub fn product(draft: &mut Draft<'_>, id: &str) {

@@ -1,13 +1,14 @@
 //! Explains the etcd quorum: which members are alive, how many are needed, and what one more failure or a repair would change.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::pod_line;
 use crate::model::topology::{EtcdLayout, Presence, Quorum};
-use crate::phrase;
 
 /// Explains the quorum.
 pub fn quorum(draft: &mut Draft<'_>) {

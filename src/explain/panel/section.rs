@@ -1,6 +1,8 @@
 //! Explains a section: a row of parts inside another part.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{node, sentences};
@@ -8,7 +10,6 @@ use crate::explain::words;
 use crate::model::component::Placement;
 use crate::model::part::Section;
 use crate::model::pod::Pod;
-use crate::phrase;
 
 /// Explains a section of the cluster, or of the node `of`.
 pub fn section(draft: &mut Draft<'_>, of: &str, section: Section) {

@@ -1,7 +1,9 @@
 //! Sentences that explain several kinds of parts.
 
-use crate::base::i18n::Phrase;
-use crate::base::i18n::thousands;
+use porthole_base::i18n::Phrase;
+use porthole_base::i18n::thousands;
+use porthole_base::phrase;
+
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::{ago, span_of};
 use crate::model::cluster::Cluster;
@@ -10,7 +12,6 @@ use crate::model::event::Event;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_status, pods_of};
 use crate::model::topology::{EtcdLayout, Quorum};
-use crate::phrase;
 
 const DAY: i64 = 86_400;
 

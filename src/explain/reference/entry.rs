@@ -1,7 +1,9 @@
 //! The reference entry for a name, shared by the page and the terminal.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::definition::Rule;
 use crate::diagnose::render::entry::texts;
 use crate::diagnose::rules::RULES;
@@ -12,7 +14,6 @@ use crate::explain::flags::{NO_DEFAULT, knows, look_up};
 use crate::explain::glossary::{TermKind, meanings, term_meaning};
 use crate::explain::reference::{Group, topic};
 use crate::model::records::{Record, custom_kinds, record_named, records};
-use crate::{phrase, text};
 
 /// Label of the consequences.
 pub const WITHOUT: Text = text!("Why it matters", "为什么重要");

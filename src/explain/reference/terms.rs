@@ -2,7 +2,8 @@
 
 use std::sync::OnceLock;
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::explain::reference::{Group, topics};
 
 /// Entries whose names are everyday words, which usually mean something else in a sentence.

@@ -1,8 +1,10 @@
 //! The report as a text for an AI assistant: the most important parts that fit into a given size, with quoted text marked as data.
 
-use crate::base::i18n::{Lang, Phrase, Text};
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::views::chain_steps;
@@ -15,7 +17,6 @@ use crate::export::line::Line;
 use crate::export::markdown::markdown;
 use crate::export::words;
 use crate::report::Report;
-use crate::{phrase, text};
 
 /// The default size, in characters.
 pub const ASSISTANT_SIZE: usize = 12_000;

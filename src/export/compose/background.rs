@@ -1,6 +1,8 @@
 //! The background of a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
-use crate::base::i18n::{Lang, Phrase, Text};
+use porthole_base::i18n::{Lang, Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::diagnose::result::diagnosis::Resolved;
 use crate::export::compose::MAX_LISTED;
 use crate::export::composer::Composer;
@@ -8,7 +10,6 @@ use crate::export::document::Block;
 use crate::export::words;
 use crate::report::excerpt::typed_command;
 use crate::report::{BlockReport, SourceReport, skimmed_lines, stop_notices};
-use crate::{phrase, text};
 
 /// Up to this many unread files are named one by one.
 const MAX_NAMED_FILES: usize = 3;

@@ -1,12 +1,13 @@
 //! The answer in as few lines as possible: for `--quiet`, and for the end of a report that is longer than a screen.
 
-use crate::base::i18n::{Lang, Phrase};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::phrase;
+
 use crate::diagnose::result::finding::Severity;
 use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::MAX_PROSE_CHARS;
 use crate::export::words;
-use crate::phrase;
 use crate::report::{Report, stop_notices};
 
 /// One line for each incident, with its severity. A cluster without incidents has one line with its verdict.

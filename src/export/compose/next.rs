@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use porthole_base::phrase;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::verdict::Verdict;
 use crate::diagnose::views::search::Search;
@@ -10,7 +12,6 @@ use crate::export::next_step::{Case, NextStep};
 use crate::export::words;
 use crate::model::cluster::Cluster;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 
 impl Composer<'_> {
     pub(super) fn begin_cluster(&mut self, cluster: &Cluster, diagnosis: &Diagnosis) {

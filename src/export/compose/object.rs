@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::advise::change::describe_rollout;
 use crate::explain::inspection::Value;
 use crate::explain::panel::explain;
@@ -19,7 +21,6 @@ use crate::model::part::PartId;
 use crate::model::rollout::Rollouts;
 use crate::model::spec::Node;
 use crate::report::Report;
-use crate::{phrase, text};
 
 /// Events in the context of an error.
 const MAX_WARNINGS: usize = 5;

@@ -1,11 +1,12 @@
 //! The check of a repair, and the story of an incident that is no longer open, as blocks.
 
+use porthole_base::phrase;
+
 use crate::diagnose::result::finding::{Finding, Step};
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::past_incident::sections;
 use crate::export::words;
-use crate::phrase;
 
 impl Composer<'_> {
     /// A check is printed even if the text has an older output of its command.

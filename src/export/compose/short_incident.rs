@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::base::span::Span;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::fix::FixLine;
 use crate::diagnose::result::incident::Incident;
@@ -15,7 +17,6 @@ use crate::export::next_step::{Case, NextStep};
 use crate::export::proof::proofs;
 use crate::export::short::{ShortAnswer, confidence_label};
 use crate::export::words;
-use crate::phrase;
 
 /// Further steps are only counted.
 const MAX_EFFECTS: usize = 2;

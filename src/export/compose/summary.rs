@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::families::log_findings::NO_LOG;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::incident::Incident;
@@ -19,7 +21,6 @@ use crate::export::proof::unnamed_error;
 use crate::export::words;
 use crate::model::change::Change;
 use crate::model::cluster::Cluster;
-use crate::phrase;
 use crate::report::Report;
 use crate::report::excerpt::is_excerpt;
 

@@ -1,8 +1,8 @@
 //! [`Comparison`] → JSON for programs.
 
+use porthole_base::i18n::Lang;
 use serde_json::{Value, json};
 
-use crate::base::i18n::Lang;
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend};
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::export::json::{evidence, object};

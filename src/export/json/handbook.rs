@@ -1,9 +1,9 @@
 //! The rules and the entries of the reference as JSON.
 
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::order::SharedSort;
 use serde_json::{Value, json};
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::order::SharedSort;
 use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{entry, needs};
 

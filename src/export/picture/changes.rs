@@ -1,7 +1,10 @@
 //! The marks that a comparison, a what-if or a repair puts on the parts of a scene.
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::text;
+
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::diagnose::recovery::State;
 use crate::diagnose::result::diagnosis::Diagnosis;
@@ -10,8 +13,6 @@ use crate::export::picture::mark::Mark;
 use crate::layout::scene::{Format, Health, Part, Shape};
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
-use crate::text;
 
 /// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -129,9 +130,10 @@ fn words(trend: Trend, fate: ObjectChange, count: usize) -> Phrase {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::i18n::Lang;
+    use porthole_base::order::Map;
+
     use super::*;
-    use crate::base::i18n::Lang;
-    use crate::base::order::Map;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
     use crate::layout::geometry::Rect;

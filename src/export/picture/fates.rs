@@ -2,18 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Text;
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Text;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::text;
+
 use crate::compare::comparison::Trend;
 use crate::export::picture::mark::Mark;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::scene::Part;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::phrase;
-use crate::text;
 use crate::whatif::{Course, Fate};
 
 /// The fate of each affected object.

@@ -1,6 +1,7 @@
 //! Finds a part in a scene, even if it was selected in a different scene.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::geometry::Rect;
 use crate::layout::scene::Scene;
 use crate::model::object_ref::ObjectRef;
@@ -69,7 +70,7 @@ mod tests {
     #[test]
     fn a_part_is_found_by_identity_then_by_square_then_by_what_it_stands_for() {
         let rect = Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 };
-        let (pod, service) = (ObjectRef::pod(Some("a"), "p"), ObjectRef::namespaced(crate::base::kind::Kind::Service, "a", "s"));
+        let (pod, service) = (ObjectRef::pod(Some("a"), "p"), ObjectRef::namespaced(porthole_base::kind::Kind::Service, "a", "s"));
         let mut canvas = Canvas::default();
         let tile = canvas.add(
             None,

@@ -1,6 +1,7 @@
 //! The badge that a comparison or a what-if puts on a part.
 
-use crate::base::i18n::{Lang, Phrase};
+use porthole_base::i18n::{Lang, Phrase};
+
 use crate::compare::comparison::Trend;
 
 /// A badge on a part.

@@ -1,6 +1,8 @@
 //! A diagram that can be read without the page: with a title, the verdict, numbered steps and a legend.
 
-use crate::base::i18n::{Lang, Phrase};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::phrase;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Severity;
 use crate::diagnose::views::chain_steps::effect_groups;
@@ -24,7 +26,6 @@ use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 
 const MARGIN: f32 = 24.0;
 /// The width of a poster whose scene is narrower.

@@ -48,7 +48,7 @@ fn apply(part: &mut Part, fates: &Fates, is_off: bool) {
     {
         part.shape = Shape::Gauge { members, alive, needed };
         part.captions = vec![Caption::Quorum { members, alive, needed, spare: alive.saturating_sub(needed) }];
-        part.captions.extend((alive < needed).then(|| Caption::Words(crate::phrase!("quorum lost", "已失去法定人数"))));
+        part.captions.extend((alive < needed).then(|| Caption::Words(porthole_base::phrase!("quorum lost", "已失去法定人数"))));
         part.health = if alive < needed { Health::Broken } else { Health::Look };
         return;
     }

@@ -1,6 +1,8 @@
 //! The numbered steps of an incident, for the page and for exports.
 
-use crate::base::i18n::{Lang, Phrase};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::text;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::views::alike::other_roots;
 use crate::diagnose::views::chain_steps::effect_groups;
@@ -13,7 +15,6 @@ use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
-use crate::text;
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;

@@ -1,7 +1,9 @@
 //! The symbols that a scene uses, with their meanings.
 
-use crate::base::i18n::Text;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Text;
+use porthole_base::kind::Kind;
+use porthole_base::text;
+
 use crate::export::svg::icon;
 use crate::export::svg::labels::{health, presence};
 use crate::export::svg::shapes::{circle, path};
@@ -9,7 +11,6 @@ use crate::export::svg::tree::Svg;
 use crate::layout::diagram::level::Level;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
-use crate::text;
 
 /// Each symbol fits into 24 × 20 pixels.
 pub(crate) fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {

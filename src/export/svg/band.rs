@@ -1,6 +1,7 @@
 //! The areas of the diagram, the two ends of a broken reference, and the labels of lines.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::cells;
 use crate::export::svg::chip::{fit, fit_name, fitting, sign};

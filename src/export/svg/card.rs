@@ -1,8 +1,9 @@
 //! Paints a component's card: status icon, name and details.
 
-use crate::base::i18n::Lang;
-use crate::base::i18n::thousands;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Lang;
+use porthole_base::i18n::thousands;
+use porthole_base::strings::truncate;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::cells;
 use crate::export::svg::icon;

@@ -1,6 +1,7 @@
 //! A chip of the diagram: its state, title and detail, shortened to its width.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::cells;
 use crate::export::svg::shapes::{n, path, rect, text, text_to};

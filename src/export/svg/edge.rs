@@ -1,6 +1,7 @@
 //! Paints edges: rounded corners or curves, an arrowhead, and a cross on a broken edge.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::parts::{classes, health_class};
 use crate::export::svg::shapes::{n, path, rect, text, text_to};

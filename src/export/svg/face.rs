@@ -1,6 +1,7 @@
 //! Paints the card that every level uses: an icon tile, the name, one line and the pods. A cause adds its large words.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::dots;
 use crate::export::svg::chip::{fit, fitting};

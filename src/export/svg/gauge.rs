@@ -1,7 +1,8 @@
 //! Paints the etcd ring: its members, the quorum, and how many more members may fail.
 
-use crate::base::i18n::Lang;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Lang;
+use porthole_base::order::SharedSort;
+
 use crate::export::captions;
 use crate::export::svg::chip::fit;
 use crate::export::svg::shapes::{circle, n, path, rect, text};
@@ -49,7 +50,7 @@ pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) ->
     members.order_by(|a, b| a.0.x.total_cmp(&b.0.x));
     let (alive, mut needed) = part.captions.first().map(captions::quorum).unwrap_or_default();
     if let Some(crate::layout::scene::Caption::Words(loss)) = part.captions.get(1) {
-        needed = crate::phrase!("{needed}: {loss}", "{needed}：{loss}", needed = needed, loss = loss);
+        needed = porthole_base::phrase!("{needed}: {loss}", "{needed}：{loss}", needed = needed, loss = loss);
     }
     let (alive, needed) = (alive.get(lang), needed.get(lang));
     let bar = bar_width(counts.0);

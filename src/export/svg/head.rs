@@ -1,6 +1,7 @@
 //! Paints the standalone parts: kubectl, the API endpoint, and the note about missing output.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::{fit, fit_name};
 use crate::export::svg::shapes::{n, path, rect, text};

@@ -1,6 +1,7 @@
 //! Shortens the name of a part by what it shares with its neighbours.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::fit_name;
 use crate::layout::measure::ems;

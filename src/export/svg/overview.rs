@@ -1,6 +1,7 @@
 //! Paints the parts of the cluster level: tiles for namespaces, and rows for workloads.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::band;
 use crate::export::svg::cells::dots;

@@ -1,7 +1,8 @@
 //! Paints the parts of the application level: the stages of a pod's start, and panels with settings.
 
-use crate::base::i18n::Lang;
-use crate::base::visible::reveal_for_page;
+use porthole_base::i18n::Lang;
+use porthole_base::visible::reveal_for_page;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::{fit, fit_name, fitting};
 use crate::export::svg::face::frame;

@@ -1,6 +1,7 @@
 //! Paints the content of a part, and names its CSS classes.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::tree::{Svg, svg};
 use crate::export::svg::{band, card, chip, face, gauge, head, overview, panel, section, timeline};

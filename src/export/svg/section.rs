@@ -1,6 +1,7 @@
 //! Paints the title of a row.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::shapes::text;
 use crate::export::svg::tree::{Svg, svg};

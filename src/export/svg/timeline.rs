@@ -1,7 +1,8 @@
 //! Paints the timeline: lanes, events and ticks.
 
-use crate::base::i18n::Lang;
-use crate::base::strings::truncate;
+use porthole_base::i18n::Lang;
+use porthole_base::strings::truncate;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::fit;
 use crate::export::svg::icon;

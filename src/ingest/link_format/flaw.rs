@@ -1,7 +1,7 @@
 //! Errors in decoding a link or a shared file.
 
-use crate::base::i18n::Phrase;
-use crate::phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 
 /// Why a payload cannot be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::ingest::link_format::number;
 
 /// Codes for a line's key: a new key, the key that followed the previous one last time, or `KNOWN` plus the key's index.

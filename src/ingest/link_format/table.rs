@@ -1,6 +1,7 @@
 //! Encodes aligned tables column by column. Cells in a column are similar, and the padding can be recomputed.
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::ingest::link_format::number;
 
 /// The narrowest column of `kubectl get`, with its gap. Source: kubectl's `tabwriterMinWidth`.

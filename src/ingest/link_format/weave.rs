@@ -1,6 +1,7 @@
 //! Serialises a payload so that similar text is adjacent and compresses well.
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::ingest::link_format::named::Named;
 use crate::ingest::link_format::{Payload, keyed, table};
 

@@ -1,6 +1,7 @@
 //! Tables inside a description, whose gaps a wrap may split or remove.
 
-use crate::base::strings::cells_of;
+use porthole_base::strings::cells_of;
+
 use crate::ingest::clean::indent;
 use crate::ingest::repair::Line;
 use crate::ingest::repair::section::is_describe_key;

@@ -8,7 +8,8 @@
 //!
 //! The width is that of the longest line. It counts as a wrap only if lines that reach it are followed by text that fits nowhere else.
 
-use crate::base::strings::cells_of;
+use porthole_base::strings::cells_of;
+
 use crate::ingest::clean::indent;
 use crate::ingest::repair::columns::{ends_with_cell, is_row, realign, second_column, split_header};
 use crate::ingest::repair::section::{Form, is_describe_key, yaml_key};

@@ -1,8 +1,9 @@
 //! What was not opened, why, and what to do instead.
 
-use crate::base::i18n::{Phrase, thousands};
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::phrase;
+
 use crate::ingest::link_format::flaw::Flaw;
-use crate::phrase;
 
 /// Something in an input that was not opened, or only in part.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,11 @@
 //! Finds and reads a zip's central directory.
 
+use porthole_base::order::SharedSort;
+
 use super::guard::Meter;
 use super::stream::little_endian;
 use super::tap::{Tap, read_at};
 use super::zip_record::{CENTRAL, LOCAL, Record};
-use crate::base::order::SharedSort;
 use crate::ingest::origin::Origin;
 
 /// The position of the central directory.

@@ -1,6 +1,7 @@
 //! The lines that a format can see.
 
-use crate::base::span::{SourceId, Span};
+use porthole_base::span::{SourceId, Span};
+
 use crate::ingest::sources::offset;
 
 /// Longer lines are treated as data, never as part of a multi-line message.

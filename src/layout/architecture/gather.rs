@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::architecture::plan::Entry;
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Drawn, Health};
@@ -44,7 +45,7 @@ pub(crate) fn quorum(report: &Report) -> Card {
     let mut captions = vec![caption];
     // An API server has printed the list, so the states of the members may be out of date.
     if !quorum.has_majority() {
-        captions.push(Caption::Words(crate::phrase!("quorum may be lost", "可能已失去法定人数")));
+        captions.push(Caption::Words(porthole_base::phrase!("quorum may be lost", "可能已失去法定人数")));
     }
     Card { health, objects: objects.collect(), ..Card::new(PartId::Quorum, captions) }
 }

@@ -11,12 +11,12 @@ mod refusals;
 mod replicas;
 mod subject;
 
-pub(super) use self::reason::{Reason, add_reason};
-pub(super) use self::subject::only_workload;
+use porthole_base::i18n::Text;
 
 use self::panel::{Panel, Strip};
+pub(super) use self::reason::{Reason, add_reason};
 use self::subject::Subject;
-use crate::base::i18n::Text;
+pub(super) use self::subject::only_workload;
 use crate::explain::incident::State;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;

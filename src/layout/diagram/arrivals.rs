@@ -1,7 +1,9 @@
 //! The pods that could start on a node after a failure, as chips inside that node. The scheduler chooses the real node, so the chips have
 //! no state.
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{GAP, LOW, grid, group, limited, per_row, words};
@@ -10,7 +12,6 @@ use crate::layout::geometry::Rect;
 use crate::layout::scene::{Caption, Drawn, Part, Shape, Symbol};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::phrase;
 
 /// The group of the chips and their heading.
 const ARRIVAL: &str = "arrival";

@@ -1,6 +1,8 @@
 //! A Service with a line to each of its pods, where a request names them with [`PartId::backends`].
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::pods::of_pod;
@@ -12,7 +14,6 @@ use crate::layout::health::{Ranked, object_health};
 use crate::layout::scene::{Caption, Drawn, Edge, Health, Shape, Symbol};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::phrase;
 
 /// Room for the lines at the left of the pods.
 const INDENT: f32 = 64.0;

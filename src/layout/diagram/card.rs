@@ -9,8 +9,10 @@ pub(super) mod reason;
 
 use std::cmp::Reverse;
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::healthy_fold;
@@ -19,7 +21,6 @@ use crate::layout::scene::{Caption, Drawn, Health, Symbol};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::records::Record;
-use crate::phrase;
 
 /// A group lists this many objects, the most urgent first, so that findings and searches lead to it.
 const MAX_GROUPED_OBJECTS: usize = 400;

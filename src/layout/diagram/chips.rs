@@ -1,6 +1,7 @@
 //! The sizes of chips and bands, rows of chips, and the chip that stands for the folded rest.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;

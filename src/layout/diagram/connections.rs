@@ -4,7 +4,9 @@
 //! Sources: kubernetes.io/docs/concepts/architecture (`control-plane-node-communication`, `nodes`, `controller`),
 //! /docs/reference/networking/virtual-ips and /docs/tasks/debug/debug-cluster/resource-metrics-pipeline.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
+
 use crate::layout::diagram::chips::{SMALL, group, heading_rect, words};
 use crate::layout::diagram::overview;
 use crate::layout::diagram::wires::{Wire, connect, covered_by};
@@ -15,7 +17,6 @@ use crate::model::component::Role;
 use crate::model::part::PartId;
 use crate::model::products;
 use crate::model::records::record;
-use crate::text;
 
 /// One end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,8 +2,10 @@
 
 use std::cmp::Reverse;
 
-use crate::base::i18n::Text;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Text;
+use porthole_base::order::SharedSort;
+use porthole_base::{phrase, text};
+
 use crate::layout::architecture::gather::{entry, etcd_address, quorum};
 use crate::layout::architecture::plan::Entry;
 use crate::layout::architecture::talks::set_edge_purposes;
@@ -28,7 +30,6 @@ use crate::model::hosting::{Hosting, hosting, neutral_store_name};
 use crate::model::part::{PartId, Section};
 use crate::model::topology::{EtcdLayout, Quorum};
 use crate::report::Report;
-use crate::{phrase, text};
 
 const MIN_COLUMN: f32 = 180.0;
 /// From this width on, a node has its four components in one row.

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+
 use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;

@@ -1,7 +1,9 @@
 //! For a text that names no object, such as a single error: the parts of any cluster, with the place where that error happens.
 
-use crate::base::i18n::Text;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Text;
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::result::finding::Finding;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -19,7 +21,6 @@ use crate::layout::site::{Site, Whereabouts, whereabouts};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::report::Report;
-use crate::{phrase, text};
 
 /// A site with its product id, its name and a description of its role.
 type Place = (Site, &'static str, Text, Text);

@@ -1,9 +1,11 @@
 //! The node level: the control plane and the components on each node. Below the nodes are the workloads that the focus touches, or else
 //! those with other faults, and the add-ons for which the text shows no node.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::layout::architecture::gather::notes;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -27,7 +29,6 @@ use crate::layout::health::Ranked;
 use crate::layout::scene::{Scene, Symbol};
 use crate::layout::site::Site;
 use crate::model::component::Role;
-use crate::phrase;
 
 /// The rows of a shelf. The cluster level has the rest.
 const MAX_ROWS: usize = 7;

@@ -1,8 +1,10 @@
 //! The lines that only an incident shows, such as a lost heartbeat or a failed lookup. Each is a known connection between two
 //! components. Cause and effect are shown by the numbers of the steps, never by a line.
 
-use crate::base::i18n::Text;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Text;
+use porthole_base::kind::Kind;
+use porthole_base::text;
+
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::nodes::kubelet_id;
 use crate::layout::diagram::chips::{group, words};
@@ -13,7 +15,6 @@ use crate::layout::site::{Site, Whereabouts, of_object};
 use crate::model::component::Role;
 use crate::model::part::PartId;
 use crate::report::Report;
-use crate::text;
 
 /// More lines than these would hide the picture.
 const MAX_LINES: usize = 3;

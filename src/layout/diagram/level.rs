@@ -2,7 +2,8 @@
 //!
 //! The level that the user has chosen is stored among the opened chips of a request, which makes it part of the page's address.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::diagram::chips::group;
 use crate::layout::diagram::{DiagramRequest, overview};
 use crate::layout::objects::object_ref;

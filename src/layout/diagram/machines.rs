@@ -3,9 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::base::i18n::thousands;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::thousands;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::{ObjectCard, nodes};
@@ -24,7 +26,6 @@ use crate::layout::scene::{Caption, Face, Head, Health, Shape};
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
-use crate::phrase;
 
 const MIN_PANEL: f32 = 225.0;
 const MIN_AGENT: f32 = 135.0;

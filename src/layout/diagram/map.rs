@@ -26,6 +26,8 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use porthole_base::phrase;
+
 pub(super) use self::inventory::Inventory;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -46,7 +48,6 @@ use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Drawn, Health, Scene};
 use crate::model::part::PartId;
 use crate::model::records::naming_record;
-use crate::phrase;
 
 /// How many plans are tried.
 const MAX_PLANS: usize = 13;

@@ -1,7 +1,9 @@
 //! The note below a diagram: the one command that would add most to it.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::command::Command;
 use crate::layout::architecture::gather::notes;
 use crate::layout::card::Card;
@@ -10,7 +12,6 @@ use crate::layout::diagram::focus::Focus;
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::part::PartId;
 use crate::model::query::pods::pod_status;
-use crate::phrase;
 use crate::report::Report;
 
 /// Beside nodes, it matters more that the pods are only those of some namespaces.

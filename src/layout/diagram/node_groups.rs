@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::group;

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::order::{Set, SharedSort};
+use porthole_base::kind::Kind;
+use porthole_base::order::{Set, SharedSort};
+
 use crate::layout::diagram::Survey;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::{of_pod, of_pods};

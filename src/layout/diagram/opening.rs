@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::level::Level;
 use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};

@@ -13,6 +13,9 @@ pub(super) mod shelf;
 mod tile;
 mod unfolded;
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
+
 use self::areas::{Area, Place};
 use self::column::Column;
 use self::components::Components;
@@ -20,7 +23,6 @@ use self::namespaces::Namespaces;
 use self::scale::Scale;
 use self::shelf::Shelf;
 use self::unfolded::{BelowArrow, Lines, Others};
-use crate::base::i18n::Text;
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{GAP, group, words};
@@ -35,7 +37,6 @@ use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Health, Scene};
 use crate::model::part::PartId;
-use crate::text;
 
 /// Up to this many add-ons, one band is clearer than a place for each role.
 const MAX_IN_ONE_BAND: usize = 8;

@@ -1,6 +1,8 @@
 //! A few nodes with some of their pods and no states, where a request has [`PartId::pods_on_nodes`].
 
-use crate::base::order::{Set, SharedSort};
+use porthole_base::order::{Set, SharedSort};
+use porthole_base::phrase;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{GAP, HEADING, HIGH, PAD, column_width, group, per_row, words};
@@ -11,7 +13,6 @@ use crate::layout::scene::{Caption, Health, Shape};
 use crate::model::cluster::Cluster;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::phrase;
 
 const MAX_NODES: usize = 3;
 const MAX_PODS: usize = 3;

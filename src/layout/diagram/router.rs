@@ -3,7 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::layout::geometry::{Point, Rect, Size};
 
 /// Lines run this far from a rectangle: in the middle of the narrowest gap, of the gap between rows, or beside its band.

@@ -1,6 +1,7 @@
 //! Turns the wanted connections into lines, and finds room for their labels.
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{SMALL, group, heading_rect, remark_rect};
 use crate::layout::diagram::router::Router;

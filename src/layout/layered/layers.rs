@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::layout::geometry::Size;
 use crate::layout::layered::{Edge, Node, Tier};
 

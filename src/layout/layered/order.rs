@@ -1,6 +1,7 @@
 //! Orders the slots of each layer so that few edges cross: sweeps by barycentre, then sifting, from several fixed starts.
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::layout::layered::slots::Slots;
 
 /// The number of starts times the number of slots. Small graphs get many starts, and large ones a single one.

@@ -1,6 +1,7 @@
 //! The coordinates of ordered slots, and the lines through them. It works from left to right; a downward drawing is its mirror image.
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::layered::gaps::Gaps;
 use crate::layout::layered::slots::Slots;

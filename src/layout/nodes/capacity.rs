@@ -1,6 +1,7 @@
 //! Requested resources against the node's capacity, as bars. Needs a text that shows both.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Health};
 use crate::model::node::Node;

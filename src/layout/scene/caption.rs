@@ -1,10 +1,10 @@
 //! The texts of a picture, as values.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::time::Stamp;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::time::Stamp;
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::request::Grouping;
 use crate::layout::scene::{Face, Setting};

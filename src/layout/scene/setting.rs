@@ -1,10 +1,10 @@
 //! A line of a panel on the application level: a label and its value.
 
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::strings::truncate;
+use porthole_base::visible::reveal_for_page;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::strings::truncate;
-use crate::base::visible::reveal_for_page;
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::measure::{ems, truncate_to_width};
 use crate::layout::scene::Face;

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::order::SharedSort;
-use crate::base::time::duration::human_duration;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::order::SharedSort;
+use porthole_base::time::duration::human_duration;
+
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::{Ranked, node_health, pod_health};
 use crate::layout::scene::Health;

@@ -1,6 +1,7 @@
 //! Filters the rows of a table by search words.
 
-use crate::base::strings::contains_word;
+use porthole_base::strings::contains_word;
+
 use crate::layout::table::cells::Item;
 
 /// The indices of the items that contain every word of `filter`. An empty filter matches all.

@@ -2,8 +2,9 @@
 
 use std::cmp::Ordering;
 
-use crate::base::order::SharedSort;
-use crate::base::time::parse_age;
+use porthole_base::order::SharedSort;
+use porthole_base::time::parse_age;
+
 use crate::model::quantity::milli;
 
 /// What a cell is sorted by.

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::result::finding::Finding;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, node_health, object_health, pod_health};

@@ -1,8 +1,9 @@
 //! The marks in an object's lane. Points that are too close together are merged; time spans are drawn below them.
 
-use crate::base::order::SharedSort;
-use crate::base::strings::truncate;
-use crate::base::time::Stamp;
+use porthole_base::order::SharedSort;
+use porthole_base::strings::truncate;
+use porthole_base::time::Stamp;
+
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Health};
 use crate::layout::timeline::axis::Axis;

@@ -1,9 +1,10 @@
 //! The first sign of each incident: the first message of its cause, or else the earliest warning of its objects.
 //! An incident that must be older than these has none.
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
-use crate::base::time::Stamp;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::result::finding::Severity;
 use crate::diagnose::views::glance::incident_age;
 use crate::diagnose::views::moments::can_be_first;

@@ -1,10 +1,11 @@
 //! The times of an incident's key moments, as the strip below the diagram shows them.
 
-use crate::base::i18n::Phrase;
-use crate::base::time::Stamp;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::views::moments::{KeyMoment, When};
 use crate::explain::words::ago;
-use crate::phrase;
 
 /// Moments that are all closer together than this get seconds.
 const SHORT_SPAN_SECS: i64 = 600;

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+
 use crate::layout::objects::{controller_of, find_object};
 use crate::model::cluster::Other;
 use crate::model::pod::Pod;

@@ -1,6 +1,7 @@
 //! Access from outside: Ingresses and routes, and their hosts.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Other;
 
 /// Whether objects of that kind provide access from outside.

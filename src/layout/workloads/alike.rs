@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+
 use crate::layout::scene::Drawn;
 use crate::layout::workloads::gather::{Between, Draft, Drafts, rank};
 use crate::layout::workloads::owner::Place;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+
 use crate::layout::health::Ranked;
 use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;

@@ -1,7 +1,8 @@
 //! Where a pod is drawn: its workload, and the ReplicaSet or Job between them.
 
-use crate::base::kind::Kind;
-use crate::base::strings::without_minute;
+use porthole_base::kind::Kind;
+use porthole_base::strings::without_minute;
+
 use crate::layout::objects::{controller_of, find_object, object_ref};
 use crate::layout::scene::Drawn;
 use crate::model::component::Placement;

@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+
 use crate::diagnose::read::standing::course::unusual_progress;
 use crate::diagnose::read::standing::noise::Noise;
 use crate::diagnose::read::standing::requests::{failing_ends, outages_without};

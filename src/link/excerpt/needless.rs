@@ -1,6 +1,6 @@
 //! Fields of objects and descriptions that nothing uses. They are left out with everything below them.
 
-use crate::base::scan;
+use porthole_base::scan;
 
 /// Their keys in the API and in `kubectl describe`.
 const KEYS: &[&str] = &[

@@ -1,6 +1,6 @@
 //! Splits lines into objects, to leave out those that a table row replaces.
 
-use crate::base::scan;
+use porthole_base::scan;
 
 /// The current object.
 #[derive(Default)]

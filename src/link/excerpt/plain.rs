@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::base::span::{Seen, Span};
-use crate::base::time::Stamp;
-use crate::base::time::duration::human_duration;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+use porthole_base::time::duration::human_duration;
+
 use crate::ingest::link_format::named::Named;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;

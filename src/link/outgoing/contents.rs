@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
+use porthole_base::command_line::CommandLine;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::base::command_line::CommandLine;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
 use crate::link::draft::Place;

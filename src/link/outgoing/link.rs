@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::link::contents::draft_of;
 use crate::link::draft::Draft;
@@ -16,7 +18,6 @@ use crate::link::redacted::Redacted;
 use crate::link::reduce::incidents::{Subject, fits, reduce_to};
 use crate::link::reduce::quotes::Wanted;
 use crate::link::{COMFORTABLE, MOST};
-use crate::phrase;
 use crate::report::excerpt::Totals;
 
 impl Outgoing {

@@ -3,8 +3,10 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::ingest::link_format::Payload;
 use crate::link::draft::Draft;
 use crate::link::notes::Notes;
@@ -14,7 +16,6 @@ use crate::link::reduce::outline::Outline;
 use crate::link::reduce::quotes::without_struck;
 use crate::link::story;
 use crate::model::identity::WorkloadId;
-use crate::phrase;
 use crate::redact::aliases::Aliases;
 
 /// The key of the row with the file names.

@@ -1,7 +1,8 @@
 //! The quotes in YAML, indented JSON and descriptions. One pass reads each line in the place that its indentation gives it.
 
-use crate::base::scan;
-use crate::base::strings::LEFT_OUT;
+use porthole_base::scan;
+use porthole_base::strings::LEFT_OUT;
+
 use crate::explain::flags;
 use crate::link::facts::{FieldType, field_type, is_annotation, is_mask, is_number, is_selector_key, is_word, plain_key};
 use crate::link::quotes::{Found, Occurrence, QuoteKind};

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use crate::base::strings::MASK;
+use porthole_base::strings::MASK;
+
 use crate::link::facts::{FieldType, field_type, is_selector_key, is_word, plain_key};
 use crate::link::quotes::{Found, QuoteKind};
 use crate::link::reduce::{Edit, Lines};

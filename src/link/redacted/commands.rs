@@ -4,9 +4,10 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::base::command_line::clients::{is_other_tool, is_tool, is_wrapper, program};
-use crate::base::command_line::{CommandLine, LOG_VIEWERS};
-use crate::base::shell::{self, Token};
+use porthole_base::command_line::clients::{is_other_tool, is_tool, is_wrapper, program};
+use porthole_base::command_line::{CommandLine, LOG_VIEWERS};
+use porthole_base::shell::{self, Token};
+
 use crate::link::redacted::requests::{Numbers, Requests};
 use crate::parse::log::access::METHODS;
 use crate::redact::personal::private_values;

@@ -4,8 +4,9 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::base::pod_status::PodState;
-use crate::base::span::{Seen, Span};
+use porthole_base::pod_status::PodState;
+use porthole_base::span::{Seen, Span};
+
 use crate::diagnose::read::standing::noise::MIN_ERRORS;
 use crate::ingest::prompt::prompted;
 use crate::link::draft::Place;

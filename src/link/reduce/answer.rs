@@ -1,7 +1,8 @@
 //! What the share of an incident is about, and what its recipient must read exactly as the sender does.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Confidence, Finding, Severity};
 use crate::diagnose::result::incident::Incident;

@@ -1,6 +1,7 @@
 //! Splits YAML, indented JSON and descriptions into fields by their indentation alone.
 
-use crate::base::scan;
+use porthole_base::scan;
+
 use crate::link::reduce::Lines;
 
 /// A key with its value, or an item of a list.

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::strings::{without_generated, without_ordinal};
+use porthole_base::kind::Kind;
+use porthole_base::strings::{without_generated, without_ordinal};
+
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::draft::Draft;

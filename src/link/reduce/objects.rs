@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::diagnose::result::finding::Finding;
 use crate::link::reduce::answer::Shared;
 use crate::link::reduce::incidents::{Group, group};

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::command_line::CommandLine;
-use crate::base::scan;
-use crate::base::span::Span;
+use porthole_base::command_line::CommandLine;
+use porthole_base::scan;
+use porthole_base::span::Span;
+
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::named::Named;
 use crate::link::draft::{Draft, Place};

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-use crate::base::span::Span;
-use crate::base::strings::template_of;
+use porthole_base::span::Span;
+use porthole_base::strings::template_of;
+
 use crate::diagnose::result::finding::Finding;
 use crate::link::draft::{Draft, Place};
 use crate::link::excerpt::kept::counted_lines;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::strings::{is_variant, template_of};
+use porthole_base::strings::{is_variant, template_of};
+
 use crate::link::quotes::logs::{split_prefix, times};
 use crate::link::reduce::{Edit, Selection};
 use crate::model::graph::Address;

@@ -2,7 +2,8 @@
 
 use std::cell::LazyCell;
 
-use crate::base::strings::WITHHELD;
+use porthole_base::strings::WITHHELD;
+
 use crate::link::draft::Draft;
 use crate::link::reduce::Edit;
 use crate::link::reduce::outline::{Edits, Marks, Outline};

@@ -1,8 +1,9 @@
 //! Merges a newer observation of a pod, a node or another object into an older one.
 
-use crate::base::order::Map;
-use crate::base::pod_status::{PodState, phase_of};
-use crate::base::span::{Seen, Span};
+use porthole_base::order::Map;
+use porthole_base::pod_status::{PodState, phase_of};
+use porthole_base::span::{Seen, Span};
+
 use crate::model::change::{Change, node_changes, object_changes, pod_changes};
 use crate::model::cluster::Other;
 use crate::model::node::Node;

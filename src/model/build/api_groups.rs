@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::{Kind, is_foreign};
+use porthole_base::kind::{Kind, is_foreign};
+
 use crate::model::build::observed::Observed;
 use crate::model::build::part::Parts;
 use crate::model::build::specs::Specs;

@@ -1,8 +1,9 @@
 //! Pods whose STATUS is not in any table: derives it from the kubelet's last events.
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::Seen;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+
 use crate::model::change::Change;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;

@@ -4,9 +4,10 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::span::{SourceId, Span};
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::span::{SourceId, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::build::observed::Observation;
 use crate::model::build::observed::{Observed, same};
 use crate::model::build::part::{Part, Parts};

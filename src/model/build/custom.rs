@@ -3,8 +3,9 @@
 //! `Last Transition Time` is `lastTransitionTime`. Items of a list follow each other without a separator, each with its fields in
 //! alphabetical order: a name that breaks this order starts the next item. Source: kubectl's describe.go, `printUnstructuredContent`.
 
-use crate::base::order::Map;
-use crate::base::span::Seen;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+
 use crate::parse::outline::{Field, find};
 
 /// Adds the fields of such a description under their API paths.
@@ -55,8 +56,9 @@ fn name(label: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::span::Span;
+
     use super::*;
-    use crate::base::span::Span;
     use crate::parse::outline::outline;
 
     #[test]

@@ -1,16 +1,17 @@
 //! Detects the distribution that installed the cluster, from the traces that each one leaves.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::order::SharedSort;
-use crate::base::scan;
-use crate::base::span::Span;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::scan;
+use porthole_base::span::Span;
+use porthole_base::text;
+
 use crate::model::application::is_system_namespace;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::phrase;
-use crate::text;
 
 /// A distribution, and the test for its trace on a node.
 type NodeSign = (&'static str, fn(&Node) -> bool);

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::pod_status::PodState;
+use porthole_base::kind::Kind;
+use porthole_base::pod_status::PodState;
+
 use crate::model::build::chronology::{Chronology, MAX_COMPARED, are_in_one_folder};
 use crate::model::build::observed::{Observation, Observed, same};
 use crate::model::build::part::Part;

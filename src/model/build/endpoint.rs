@@ -1,6 +1,7 @@
 //! Lines of `kubectl cluster-info` → endpoints.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::model::cluster::Endpoint;
 use crate::parse::cell::url;
 use crate::parse::record::Address;

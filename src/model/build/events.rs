@@ -1,7 +1,9 @@
 //! Events, from lists, descriptions and objects.
 
-use crate::base::kind::Kind;
-use crate::base::tree::Value;
+use porthole_base::kind::Kind;
+use porthole_base::time::{Stamp, parse_age, parse_ago};
+use porthole_base::tree::Value;
+
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Part;
 use crate::model::event::Event;
@@ -10,8 +12,6 @@ use crate::parse::format::Context;
 use crate::parse::inner_table::InnerRow;
 use crate::parse::outline::find;
 use crate::parse::record::{Described, EventLine, Object, Row};
-
-use crate::base::time::{Stamp, parse_age, parse_ago};
 
 /// A row of `kubectl get events`, of any release.
 pub(super) fn event_row(row: Row<'_>, part: &mut Part) -> Event {

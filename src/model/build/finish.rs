@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::order::SharedSort;
-use crate::base::span::{Seen, SourceId, Span};
-use crate::base::strings::has_random_end;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::order::SharedSort;
+use porthole_base::span::{Seen, SourceId, Span};
+use porthole_base::strings::has_random_end;
+use porthole_base::time::Stamp;
+
 use crate::model::application;
 use crate::model::build::Builder;
 use crate::model::build::api_groups::separate_namesakes;

@@ -2,11 +2,12 @@
 
 use std::fmt::Write as _;
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::order::SharedSort;
-use crate::base::span::Seen;
-use crate::base::tree::{Sort, Value};
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Seen;
+use porthole_base::tree::{Sort, Value};
+
 use crate::parse::record::{Object, Places};
 
 /// Maximum number of fields of an object, and again of its status. The largest parts are left out first.

@@ -1,7 +1,8 @@
 //! Estimates how much memory the model needs. The sizes are those of a 64-bit program, so the page stops at the same place as the terminal.
 
-use crate::base::order::Map;
-use crate::base::span::Seen;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+
 use crate::model::build::observed::Observation;
 use crate::model::details::Fields;
 use crate::model::object_ref::ObjectRef;

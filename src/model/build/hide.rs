@@ -1,8 +1,9 @@
 //! Masks secrets before they enter the model, so that nothing made from it (findings, pictures, files, links) can contain them.
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::Seen;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+
 use crate::model::build::observed::Observation;
 use crate::model::masking::{fields, text};
 use crate::model::pod::{Condition, Container};

@@ -8,13 +8,14 @@ mod work;
 use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::order::SharedSort;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Clock;
+
 use self::burst::Burst;
 use self::group::{Group, Moment};
 use self::routines::Routines;
 use self::work::Work;
-use crate::base::order::SharedSort;
-use crate::base::span::{Seen, Span};
-use crate::base::time::Clock;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Part;
 use crate::model::graph::LoggedAddress;

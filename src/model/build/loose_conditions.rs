@@ -1,8 +1,9 @@
 //! Conditions that were copied without the head of their object. They mean the same in every kind.
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::Seen;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+
 use crate::model::build::other::CUSTOM;
 use crate::model::cluster::Other;
 use crate::model::object_ref::{NAME, ObjectRef};

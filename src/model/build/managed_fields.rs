@@ -1,9 +1,10 @@
 //! `metadata.managedFields` → who has written which fields, and when. Source: kubernetes.io, "Server-Side Apply", field management.
 
-use crate::base::order::Map;
-use crate::base::span::Seen;
-use crate::base::time::Stamp;
-use crate::base::tree::{Tree, Value};
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+use porthole_base::time::Stamp;
+use porthole_base::tree::{Tree, Value};
+
 use crate::model::build::part::Part;
 use crate::model::writes::MANAGED_FIELDS;
 use crate::parse::record::Object;

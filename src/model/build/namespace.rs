@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::span::SourceId;
+use porthole_base::kind::Kind;
+use porthole_base::span::SourceId;
+
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::{Part, Parts};
 use crate::model::scope::Reach;

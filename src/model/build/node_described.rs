@@ -1,7 +1,8 @@
 //! `kubectl describe node` → node.
 
-use crate::base::span::Seen;
-use crate::base::time::Stamp;
+use porthole_base::span::Seen;
+use porthole_base::time::Stamp;
+
 use crate::model::build::node_object::{OLD_ROLE_LABEL, ROLE_LABEL, status};
 use crate::model::build::part::Part;
 use crate::model::build::pod_described::{annotations, labels};

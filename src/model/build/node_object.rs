@@ -1,9 +1,10 @@
 //! A Node object → node, with STATUS and ROLES as `kubectl get` would print them.
 
-use crate::base::order::Map;
-use crate::base::span::{Seen, Span};
-use crate::base::time::Stamp;
-use crate::base::tree::Value;
+use porthole_base::order::Map;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+use porthole_base::tree::Value;
+
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::managed_fields;
 use crate::model::build::part::Part;

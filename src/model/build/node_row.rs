@@ -1,8 +1,9 @@
 //! A row of `kubectl get nodes` → node.
 
-use crate::base::order;
-use crate::base::span::Seen;
-use crate::base::time::parse_age;
+use porthole_base::order;
+use porthole_base::span::Seen;
+use porthole_base::time::parse_age;
+
 use crate::model::node::Node;
 use crate::model::pod::Condition;
 use crate::parse::record::{NODE_CONDITIONS, Row};

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::order;
-use crate::base::span::Seen;
-use crate::base::span::Span;
+use porthole_base::order;
+use porthole_base::span::Seen;
+use porthole_base::span::Span;
+
 use crate::model::build::part::Parts;
 use crate::model::change::Change;
 use crate::model::cluster::{Check, Endpoint, KubectlMessage, Other};

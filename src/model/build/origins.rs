@@ -3,9 +3,10 @@
 use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::command_line::CommandLine;
-use crate::base::order::SharedSort;
-use crate::base::strings::folders_of;
+use porthole_base::command_line::CommandLine;
+use porthole_base::order::SharedSort;
+use porthole_base::strings::folders_of;
+
 use crate::model::build::chronology::Chronology;
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::{COLLECTOR_LIST_OPTIONS, COLLECTOR_LOG_OPTIONS, Origin};

@@ -1,9 +1,10 @@
 //! Objects without a type of their own: keeps their fields as printed, or by API path.
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::Seen;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+use porthole_base::time::Stamp;
+
 use crate::model::build::custom;
 use crate::model::build::flatten::flatten;
 use crate::model::build::managed_fields;

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::span::{Seen, SourceId, Span};
-use crate::base::time::Stamp;
-use crate::base::tree::Value;
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, SourceId, Span};
+use porthole_base::time::Stamp;
+use porthole_base::tree::Value;
+
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::uids::Uids;
 use crate::model::details::LastText;

@@ -3,12 +3,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::base::span::{Seen, Span};
+use porthole_base::phrase;
+use porthole_base::span::{Seen, Span};
+
 use crate::model::build::distribution::distribution;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Role};
 use crate::model::products::product;
-use crate::phrase;
 
 pub(super) fn platform(cluster: &mut Cluster) {
     // The server's answer to `kubectl version` is the best evidence. Otherwise use images and kubelets.
@@ -85,7 +86,7 @@ fn by_annotations(cluster: &Cluster) -> Option<Inference> {
 /// k3s runs flannel in its own process by default, so no pod shows it.
 fn cni_of_distribution(cluster: &Cluster) -> Option<Inference> {
     let distribution = cluster.distribution.as_ref().filter(|it| it.value == "k3s" && it.certainty == Certainty::Certain)?;
-    if !cluster.scope.covers_all(&crate::base::kind::Kind::Pod) {
+    if !cluster.scope.covers_all(&porthole_base::kind::Kind::Pod) {
         return None;
     }
     let sign = phrase!(

@@ -1,9 +1,10 @@
 //! `kubectl describe pod` → pod.
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::Seen;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+use porthole_base::time::Stamp;
+
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
 use crate::model::object_ref::ObjectRef;

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::Seen;
-use crate::base::time::Stamp;
-use crate::base::tree::{Sort, Value};
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+use porthole_base::time::Stamp;
+use porthole_base::tree::{Sort, Value};
+
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;

@@ -1,9 +1,10 @@
 //! READY, STATUS and RESTARTS as `kubectl get` prints them, derived from the containers in a description or an object.
 //! Source: the API server's printers, `printPod` in pkg/printers/internalversion/printers.go.
 
-use crate::base::pod_status::PodState;
-use crate::base::span::{Seen, Span};
-use crate::base::time::Stamp;
+use porthole_base::pod_status::PodState;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::pod::{Condition, Container, ENDED, Pod, Ratio, Restarts};
 
 fn state(it: &Container) -> &str {

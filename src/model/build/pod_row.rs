@@ -1,7 +1,8 @@
 //! A row of `kubectl get pods` → pod.
 
-use crate::base::span::Seen;
-use crate::base::time::parse_age;
+use porthole_base::span::Seen;
+use porthole_base::time::parse_age;
+
 use crate::model::pod::{GATES_MET, Pod, Ratio, Restarts};
 use crate::parse::cell::{is_name, ratio, restarts};
 use crate::parse::record::Row;

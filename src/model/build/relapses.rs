@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::model::build::observed::{Observed, same};
 use crate::model::object_ref::ObjectRef;
 

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::pod_status::failure_words;
-use crate::base::span::Seen;
+use porthole_base::pod_status::failure_words;
+use porthole_base::span::Seen;
+
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::model::build::budget::Budget;
 use crate::model::build::{Builder, finish};
 use crate::model::cluster::Cluster;

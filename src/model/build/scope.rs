@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
 use crate::model::scope::{Listing, Reach, Scope};

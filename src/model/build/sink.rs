@@ -1,9 +1,10 @@
 //! Passes each record of the parser to the part of the builder that reads it.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
-use crate::base::time::Clock;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+use porthole_base::time::Clock;
+
 use crate::model::build::budget::Resource;
 use crate::model::build::observed::Observation;
 use crate::model::build::part::Part;

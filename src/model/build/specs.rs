@@ -10,10 +10,11 @@ mod row;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 pub(super) use self::described::selector as printed_selector;
 pub(super) use self::object::status;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::{footprint, roots};
 use crate::model::cluster::Cluster;

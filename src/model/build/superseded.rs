@@ -4,8 +4,9 @@ use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+
 use crate::model::build::api_groups::ApiGroups;
 use crate::model::build::chronology::{Chronology, MAX_COMPARED};
 use crate::model::build::observed::{Observation, Observed, same};

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::{SourceId, Span};
-use crate::base::time::Stamp;
+use porthole_base::span::{SourceId, Span};
+use porthole_base::time::Stamp;
+
 use crate::model::build::Builder;
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::PASTE_NAME;

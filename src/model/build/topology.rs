@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
-use crate::base::strings::is_generated;
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+use porthole_base::strings::is_generated;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::object_ref::ObjectRef;

@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::strings::has_random_end;
-use crate::base::time::Stamp;
-use crate::base::tree::Value;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+use porthole_base::strings::has_random_end;
+use porthole_base::time::Stamp;
+use porthole_base::tree::Value;
+
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
 use crate::parse::record::Object;

@@ -6,10 +6,11 @@ mod outside;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+
 pub(super) use self::outside::without_own_hosts;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::{Address, words};

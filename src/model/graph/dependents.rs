@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::reference::{Reference, Relation};

@@ -3,8 +3,9 @@
 use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;

@@ -4,11 +4,12 @@ mod rows;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::kind::{Kind, stem_of};
+use porthole_base::span::{Seen, Span};
+
 pub(crate) use self::rows::Mark;
 pub(super) use self::rows::PARTS;
 use self::rows::{ANY_KIND, MARKS, NEEDS, PRODUCTS, Product, SHARED, STEPS, TARGETS};
-use crate::base::kind::{Kind, stem_of};
-use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::graph::reference::{Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;

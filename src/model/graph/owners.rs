@@ -1,8 +1,9 @@
 //! Who controls an object: its `ownerReferences`, or else the tool that delivers it.
 
-use crate::base::kind::Kind;
-use crate::base::span::Seen;
-use crate::base::strings::without_ordinal;
+use porthole_base::kind::Kind;
+use porthole_base::span::Seen;
+use porthole_base::strings::without_ordinal;
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::graph::operators::{PARTS, is_operated, resolved};
 use crate::model::graph::{Graph, Reference, Relation};

@@ -9,12 +9,13 @@ mod rule;
 
 use std::collections::BTreeMap;
 
+use porthole_base::kind::Kind;
+use porthole_base::strings::contains_word;
+
 pub(crate) use self::end::{End, Port};
 use self::group::Group;
 use self::labels::required_labels;
 pub(crate) use self::rule::Miss;
-use crate::base::kind::Kind;
-use crate::base::strings::contains_word;
 use crate::model::cluster::Cluster;
 use crate::model::spec::{Form, Node, Spec, is_placeholder};
 

@@ -3,12 +3,13 @@
 use std::slice;
 use std::sync::Arc;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
-use crate::phrase;
 
 /// The kind of a host outside the cluster.
 const HOST: &str = "Host";

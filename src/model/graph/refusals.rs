@@ -1,7 +1,8 @@
 //! The objects that block others, as events name them. A dump has neither quotas, webhooks nor storage classes.
 //! Source: kubernetes/kubernetes, the admission plugins `resourcequota` and `webhook`, and the persistent volume controller.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::graph::Graph;

@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Graph, Reference, Relation};
 use crate::model::identity::WorkloadId;

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::base::kind::Kind;
-use crate::base::strings::MASK;
+use porthole_base::kind::Kind;
+use porthole_base::strings::MASK;
+
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::reference::{Break, Reference, Relation, State};

@@ -1,7 +1,8 @@
 //! The object that created a pod: by its owner reference, else by the names in the text, else by the shape of its name.
 
-use crate::base::kind::Kind;
-use crate::base::strings::{MAX_PREFIX_LEN, has_random_end, split_last_part, without_generated, without_minute, without_ordinal};
+use porthole_base::kind::Kind;
+use porthole_base::strings::{MAX_PREFIX_LEN, has_random_end, split_last_part, without_generated, without_minute, without_ordinal};
+
 use crate::model::cluster::Cluster;
 use crate::model::identity::{DIRECT_CONTROLLERS, WorkloadId, beside};
 use crate::model::object_ref::ObjectRef;

@@ -1,6 +1,7 @@
 //! The objects that provide a function of the cluster.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::{Certainty, Role};
 use crate::model::identity::{Basis, runs_pods};

@@ -1,6 +1,7 @@
 //! Which workloads are the databases, caches and queues of an application.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::identity::WorkloadId;
 use crate::model::pod::Pod;
 use crate::model::recognise::{base_name, images_of};

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::strings::{MAX_PREFIX_LEN, has_random_end, split_last_part, without_generated, without_ordinal};
+use porthole_base::kind::Kind;
+use porthole_base::strings::{MAX_PREFIX_LEN, has_random_end, split_last_part, without_generated, without_ordinal};
+
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

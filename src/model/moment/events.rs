@@ -1,6 +1,7 @@
 //! Events as part of an object's history, without duplicates.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::event::Event;
 use crate::model::moment::{Gathered, Grade, Moment, MomentKind};
 use crate::model::object_ref::ObjectRef;

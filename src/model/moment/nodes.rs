@@ -1,7 +1,8 @@
 //! The history of nodes: conditions, creation, and lease renewals.
 
-use crate::base::kind::Kind;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::time::Stamp;
+
 use crate::model::moment::{Gathered, Grade, Moment, MomentKind, newest_time};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;

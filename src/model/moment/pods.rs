@@ -1,6 +1,7 @@
 //! The history of pods: restarts, started and terminated containers, conditions.
 
-use crate::base::pod_status::PodState;
+use porthole_base::pod_status::PodState;
+
 use crate::model::moment::events::of_event;
 use crate::model::moment::{Gathered, Grade, Moment, MomentKind};
 use crate::model::pod::{Container, Pod};

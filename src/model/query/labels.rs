@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::node::Node;
 use crate::model::pod::Pod;

@@ -1,6 +1,7 @@
 //! What a pod requires of a node, and what nodes offer.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::{Container, Pod};

@@ -1,6 +1,7 @@
 //! Queries about single pods that several rules share.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::order::{Map, Set};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::order::{Map, Set};
+
 use crate::model::cluster::Cluster;
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;

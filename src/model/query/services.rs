@@ -1,8 +1,9 @@
 //! The selector of a Service, its pods and workloads.
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::{Seen, Span};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::{Seen, Span};
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

@@ -1,8 +1,9 @@
 //! Claims and volumes: their state, pods and events.
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::{Seen, Span};
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::{Seen, Span};
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;

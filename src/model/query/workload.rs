@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::strings::{is_generated, without_ordinal};
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+use porthole_base::strings::{is_generated, without_ordinal};
+
 use crate::model::cluster::Cluster;
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::model::rollout::template::{Template, is_plain_path};
 use crate::model::spec::{Content, Fingerprint, Node};
 

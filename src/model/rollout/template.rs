@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::{Seen, Span};
-use crate::base::strings::LEFT_OUT;
+use porthole_base::span::{Seen, Span};
+use porthole_base::strings::LEFT_OUT;
+
 use crate::model::quantity::milli;
 use crate::model::rollout::settings::{Setting, is_words, settings};
 use crate::model::spec::{Fingerprint, Form, Node, Spec, is_placeholder};

@@ -1,7 +1,8 @@
 //! A value in an object, with its key and its line.
 
-use crate::base::span::Span;
-use crate::base::strings::{MASK, WITHHELD};
+use porthole_base::span::Span;
+use porthole_base::strings::{MASK, WITHHELD};
+
 use crate::model::spec::is_placeholder;
 
 /// A value in an object.

@@ -1,6 +1,7 @@
 //! The pods that an object declares: a Pod, a workload's template, or that of a custom resource such as a Rollout.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::spec::{Node, Spec};
 
 /// A port that a container declares.

@@ -1,6 +1,7 @@
 //! What objects without a type of their own report about themselves, in conditions, columns and status fields.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::catalogue::level::Level;
 use crate::model::cluster::Other;
 use crate::model::statement::{Statement, is_bad, of_state};

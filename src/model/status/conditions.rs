@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::order::SharedSort;
-use crate::base::time::Stamp;
+use porthole_base::order::SharedSort;
+use porthole_base::time::Stamp;
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::{Circumstances, find};

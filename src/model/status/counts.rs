@@ -1,6 +1,7 @@
 //! The wanted and ready replicas of a custom resource.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Other;
 use crate::model::status::State;
 use crate::model::status::fields::is_history;

@@ -1,6 +1,7 @@
 //! The columns and status fields that hold a state or an error, recognised by their names.
 
-use crate::base::span::Seen;
+use porthole_base::span::Seen;
+
 use crate::model::cluster::Other;
 use crate::model::fields::is_known;
 use crate::model::status::conditions::{is_summary, judged};

@@ -1,6 +1,7 @@
 //! Finds the damage in a description that could not be repaired, so that a lost state is never taken for a healthy one.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::ingest::clean::indent;
 use crate::parse::describe::keys::{CONTAINER, STATE, split_key};
 use crate::parse::issue::Issue;

@@ -1,7 +1,8 @@
 //! The keys of `kubectl describe`: at the left edge, below containers, and those that identify a kind.
 //! Source: kubectl's describers (`staging/src/k8s.io/kubectl/pkg/describe/describe.go`).
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::parse::outline::{Field, find};
 
 /// Keys at the left edge of some object's description.

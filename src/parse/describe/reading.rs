@@ -1,7 +1,9 @@
 //! Descriptions line by line: where one object ends and the next begins.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
@@ -19,7 +21,6 @@ use crate::parse::log::section::heading;
 use crate::parse::outline::{Field, find, of_mount, outline};
 use crate::parse::record::{Described, Record};
 use crate::parse::table::header::{header, words_apart};
-use crate::phrase;
 
 /// Longer blocks are not treated as objects.
 const MAX_LINES: usize = 200_000;

@@ -11,11 +11,12 @@ mod fields;
 mod json;
 mod text;
 
-use crate::base::kind::Kind;
-use crate::base::span::Seen;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Seen;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part};
-use crate::phrase;
 
 pub(crate) const FORMAT: Alerts = Alerts;
 /// The resource of such a block.

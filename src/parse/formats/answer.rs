@@ -6,9 +6,10 @@
 //! Porthole: no
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
-use crate::phrase;
 
 pub const FORMAT: Answer = Answer;
 

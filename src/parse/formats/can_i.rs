@@ -6,8 +6,11 @@
 //! pods        []                  []               [get list]
 //! ```
 
-use crate::base::i18n::Phrase;
-use crate::base::i18n::Text;
+use porthole_base::i18n::Phrase;
+use porthole_base::i18n::Text;
+use porthole_base::phrase;
+use porthole_base::text;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::sign::matches_sign;
@@ -16,8 +19,6 @@ use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::objects::emit::configuration;
 use crate::parse::record::{Level, LogLine, LogOf, Message, MessageClass, Record};
 use crate::parse::table::header::header;
-use crate::phrase;
-use crate::text;
 
 /// Output about kubectl itself rather than about the cluster.
 pub const FORMAT: Shapes = Shapes(SHAPES);

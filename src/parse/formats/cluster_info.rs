@@ -5,11 +5,12 @@
 //! CoreDNS is running at https://k8s.example.internal:8443/api/v1/…
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::url;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Address, Record};
-use crate::phrase;
 
 pub const FORMAT: ClusterInfo = ClusterInfo;
 

@@ -1,6 +1,7 @@
 //! A table of pods from a web console, Lens or a saved k9s screen. Its columns are recognised by name, in any order and case.
 
-use crate::base::strings::contains_word;
+use porthole_base::strings::contains_word;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};

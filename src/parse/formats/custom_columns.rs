@@ -6,7 +6,8 @@
 //! web-1   true,false
 //! ```
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Column, Listed, Record, Row};

@@ -7,7 +7,8 @@
 //! Web consoles copy as tabs, with their own column order and ages in words. Often only the message is copied: messages of the scheduler
 //! and the kubelet are recognised by how they begin.
 
-use crate::base::time::{parse_age, parse_ago};
+use porthole_base::time::{parse_age, parse_ago};
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::outline::of_mount;

@@ -6,7 +6,9 @@
 //! 0a1b2c3d4e5f   web:1.2   "/web"    5 minutes ago   Up 4 minutes           web
 //! ```
 
-use crate::base::span::Span;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::catalogue::{Circumstances, find, look_up};
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
@@ -23,7 +25,6 @@ use crate::parse::stated::Stated;
 use crate::parse::table::header::header;
 use crate::parse::table::kinds::{identify, printed};
 use crate::parse::unit::UnitReader;
-use crate::phrase;
 
 pub mod crictl;
 pub(crate) mod etcdctl;

@@ -6,11 +6,12 @@
 //! readyz check failed
 //! ```
 
-use crate::base::span::Span;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Check, Record};
-use crate::phrase;
 
 pub const FORMAT: Health = Health;
 

@@ -6,8 +6,10 @@
 //! kubernetes_feature_enabled{name="UnauthenticatedHTTP2DOSMitigation",stage="BETA"} 1
 //! ```
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::helm::is_dry_run;
@@ -15,7 +17,6 @@ use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::issue::Issue;
 use crate::parse::log::of_path::of_path;
 use crate::parse::message::classify;
-use crate::phrase;
 
 pub(crate) const FORMAT: Inert = Inert;
 

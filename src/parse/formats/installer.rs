@@ -7,7 +7,10 @@
 
 mod failed_command;
 
-use crate::base::span::Span;
+use failed_command::{FailedCommand, failed_command, whole_line};
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::sentence_meaning;
@@ -17,9 +20,6 @@ use crate::parse::log::level::level_of_word;
 use crate::parse::record::{Level, LogOf};
 use crate::parse::stated::Stated;
 use crate::parse::unit::{UnitReader, active_state};
-use crate::phrase;
-
-use failed_command::{FailedCommand, failed_command, whole_line};
 
 pub(crate) const FORMAT: Installer = Installer;
 

@@ -12,8 +12,10 @@
 //! }
 //! ```
 
-use crate::base::span::Span;
-use crate::base::tree::{Place, Tree, yaml};
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_base::tree::{Place, Tree, yaml};
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::issue::Issue;
@@ -21,7 +23,6 @@ use crate::parse::objects::emit::Objects;
 use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::record::Places;
-use crate::phrase;
 
 pub(crate) const FORMAT: Kyaml = Kyaml;
 

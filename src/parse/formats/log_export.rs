@@ -2,7 +2,8 @@
 
 mod otlp;
 
-use crate::base::strings::contains_word;
+use porthole_base::strings::contains_word;
+
 use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};

@@ -5,12 +5,13 @@
 //! deployment.apps/web
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::format::Context;
 use crate::parse::formats::can_i::{Shape, Shapes};
 use crate::parse::kubectl_command::plural;
-use crate::phrase;
 
 /// Names of objects.
 pub const FORMAT: Shapes = Shapes(&[Shape {

@@ -7,6 +7,8 @@
 //!     + FullyQualifiedErrorId : NativeCommandError
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::command::is_tool;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
@@ -14,7 +16,6 @@ use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::log::said::truncate;
 use crate::parse::message::{classify, is_notice};
 use crate::parse::record::{Level, LogLine, LogOf, Message, Record};
-use crate::phrase;
 
 pub(crate) const FORMAT: PowerShell = PowerShell;
 

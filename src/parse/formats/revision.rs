@@ -6,12 +6,13 @@
 //!   Containers:
 //! ```
 
-use crate::base::span::Span;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::outline::outline;
 use crate::parse::record::{Described, Record};
-use crate::phrase;
 
 pub(crate) const FORMAT: Revision = Revision;
 

@@ -6,13 +6,14 @@
 //! Waiting for deployment "web" rollout to finish: 1 out of 3 new replicas have been updated...
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::formats::can_i::{Shape, Shapes};
 use crate::parse::formats::foreign::sign::matches_sign;
 use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::message::is_notice;
 use crate::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
-use crate::phrase;
 
 /// Answers to commands that change something.
 pub const FORMAT: Shapes = Shapes(&[

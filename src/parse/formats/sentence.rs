@@ -6,8 +6,10 @@
 
 use std::rc::Rc;
 
-use crate::base::command_line::clients::is_missing_client;
-use crate::base::span::Span;
+use porthole_base::command_line::clients::is_missing_client;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::catalogue::complaint::{complains, is_of_people, is_sentence, is_talk, quoted, reported};
 use crate::catalogue::entry::Harm;
 use crate::catalogue::{Circumstances, OWN_SHELL, PEOPLE, find};
@@ -19,7 +21,6 @@ use crate::parse::log::level::reports_failure;
 use crate::parse::log::said::truncate;
 use crate::parse::log::shapes::line;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
-use crate::phrase;
 
 /// Messages of programs. Not in `formats!`: it is tried only for lines that no format recognises.
 pub const FORMAT: Sentence = Sentence;

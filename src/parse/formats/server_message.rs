@@ -6,12 +6,13 @@
 //! No resources found in default namespace.
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::{emit_sentence, join_wrapped_sentence, sentence_meaning};
 use crate::parse::message::{REMARK, classify, describe_message, is_notice};
 use crate::parse::record::{Message, MessageClass, Record};
-use crate::phrase;
 
 pub const FORMAT: ServerMessage = ServerMessage;
 

@@ -7,10 +7,11 @@
 //! {"status":"UP"}
 //! ```
 
-use crate::base::command_line::clients::NETWORK_CLIENTS;
+use porthole_base::command_line::clients::NETWORK_CLIENTS;
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
-use crate::phrase;
 
 pub(crate) const FORMAT: Success = Success { has_begun: false };
 

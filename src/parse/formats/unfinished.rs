@@ -5,7 +5,9 @@
 //! ^C
 //! ```
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::ingest::window::{AHEAD, Lookahead};
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::http::interrupted_request;
@@ -13,7 +15,6 @@ use crate::parse::formats::rollout::deleted;
 use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 use crate::parse::stated::Stated;
-use crate::phrase;
 
 pub(crate) const FORMAT: Unfinished = Unfinished;
 

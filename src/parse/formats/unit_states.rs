@@ -6,10 +6,11 @@
 //! active
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::unit::{UnitReader, active_state};
-use crate::phrase;
 
 pub(super) const FORMAT: UnitStates = UnitStates;
 

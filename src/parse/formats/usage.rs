@@ -5,13 +5,14 @@
 //! See 'kubectl get --help' for usage.
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::log::of_path::of_path;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 use crate::parse::stated::Stated;
-use crate::phrase;
 
 pub(crate) const FORMAT: Usage = Usage;
 

@@ -6,10 +6,11 @@
 //! Server Version: version.Info{Major:"1", Minor:"20", GitVersion:"v1.20.2", …}
 //! ```
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Record, Version};
-use crate::phrase;
 
 pub const FORMAT: Versions = Versions;
 

@@ -1,10 +1,10 @@
 //! Signs that a damaged copy hides a fault from the readers, and the messages that name the damage.
 
-use crate::base::i18n::Phrase;
-use crate::base::pod_status::failure_words;
-use crate::base::strings::has_random_end;
-use crate::base::time::parse_age;
-use crate::phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::pod_status::failure_words;
+use porthole_base::strings::has_random_end;
+use porthole_base::time::parse_age;
 
 /// Whether a line has a failure as the value of a field or as a cell of a table. A sentence that mentions one does not count.
 pub(crate) fn shows_failure(line: &str) -> bool {

@@ -14,16 +14,15 @@ mod words;
 use std::collections::VecDeque;
 use std::sync::LazyLock;
 
+pub(super) use fields::{has_failed_call, has_failed_url};
 use memchr::memmem::Finder;
+use porthole_base::strings::contains_word;
+use porthole_base::time::duration::{duration_in, parse_duration};
 
-use crate::base::strings::contains_word;
-use crate::base::time::duration::{duration_in, parse_duration};
 use crate::catalogue::complaint::tells_of_failure;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::message_of_line;
 use crate::parse::record::Level;
-
-pub(super) use fields::{has_failed_call, has_failed_url};
 
 pub(crate) const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS"];
 /// These are also ordinary verbs, so in a text they count only beside a target and a status.

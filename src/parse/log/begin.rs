@@ -1,6 +1,7 @@
 //! Finds the beginning of a log.
 
-use crate::base::command_line::clients::is_missing_client;
+use porthole_base::command_line::clients::is_missing_client;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::describe::reading::begins_object;
 use crate::parse::format::Context;

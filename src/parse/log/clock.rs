@@ -1,7 +1,7 @@
 //! Time formats in logs. Only those with a year and a time zone give an exact time.
 
-use crate::base::time::MONTHS;
-use crate::base::time::Stamp;
+use porthole_base::time::MONTHS;
+use porthole_base::time::Stamp;
 
 /// Keys that hold the time in structured logs.
 pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::phrase;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part, Reading, Sink};
 use crate::parse::log::begin::LogEvidence;
 use crate::parse::log::reading::LogReading;
 use crate::parse::log::timing::Mark;
 use crate::parse::log::words::describe_log;
-use crate::phrase;
 
 #[derive(Default)]
 pub(crate) struct ContainerLogs {

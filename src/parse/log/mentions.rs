@@ -2,7 +2,8 @@
 
 use std::sync::LazyLock;
 
-use crate::base::strings::MIGRATION_WORDS;
+use porthole_base::strings::MIGRATION_WORDS;
+
 use crate::catalogue::literals::Literals;
 use crate::parse::log::{listener, peer};
 

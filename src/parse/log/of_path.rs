@@ -1,6 +1,6 @@
 //! The owner of a log file, from its path: dumps, support bundles, must-gather, Insights, log folders of nodes.
 
-use crate::base::strings::is_generated;
+use porthole_base::strings::is_generated;
 
 /// The owner of a log, according to its path.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,8 +2,9 @@
 
 mod emit;
 
-use crate::base::failure::{Strength, has_phrase, may_be_error};
-use crate::base::span::Span;
+use porthole_base::failure::{Strength, has_phrase, may_be_error};
+use porthole_base::span::Span;
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};

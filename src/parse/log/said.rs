@@ -1,6 +1,7 @@
 //! The message and time of a log line. For structured logs, message and error are joined.
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::parse::log::clock::TIMES;
 use crate::parse::log::clock::stamp;
 use crate::parse::log::line::{Body, Line};

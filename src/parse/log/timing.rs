@@ -1,8 +1,9 @@
 //! The clock of a log line, and the message that a log keeps repeating at its end.
 
-use crate::base::span::Span;
-use crate::base::strings::{is_variant, same_but_for_digits};
-use crate::base::time::{Clock, Stamp};
+use porthole_base::span::Span;
+use porthole_base::strings::{is_variant, same_but_for_digits};
+use porthole_base::time::{Clock, Stamp};
+
 use crate::parse::log::clock::matches_pattern;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::time_of_line;

@@ -1,7 +1,7 @@
 //! Describes a log in words.
 
-use crate::base::i18n::{Phrase, thousands};
-use crate::phrase;
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::phrase;
 
 /// "the log of etcd (kube-system/etcd-cp-1), 1,204 lines".
 pub fn describe_log(namespace: Option<&str>, name: Option<&str>, program: Option<&str>, lines: u32) -> Phrase {

@@ -1,7 +1,8 @@
 //! Data that is not an API object: the Status of a rejected request, a program's response, the state of a container without its pod, and
 //! conditions without their object.
 
-use crate::base::tree::{Sort, Value};
+use porthole_base::tree::{Sort, Value};
+
 use crate::catalogue::entry::Harm;
 use crate::catalogue::{Circumstances, find};
 use crate::parse::format::{Context, Sink};

@@ -1,9 +1,11 @@
 //! Converts parsed JSON or YAML to records, unwrapping lists, watch events and Ansible results.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::tree::{Sort, Value};
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_base::tree::{Sort, Value};
+
 use crate::parse::common::Common;
 use crate::parse::format::{Context, MatchCertainty, Part, Sink};
 use crate::parse::formats::inert::is_raw;
@@ -14,7 +16,6 @@ use crate::parse::objects::shape::kind_by_shape;
 use crate::parse::objects::{answer, etcdctl, of_path};
 use crate::parse::record::{Listed, Object, Places, Record, Version, name_field};
 use crate::parse::table::counted::count_phrase;
-use crate::phrase;
 
 /// Maximum depth of nested lists.
 const MAX_DEPTH: usize = 4;

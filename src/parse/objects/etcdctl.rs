@@ -1,7 +1,8 @@
 //! The answers of etcdctl with `-w json`: `endpoint status`, `endpoint health`, `member list` and `alarm list`.
 //! Source: etcd-io/etcd `api/etcdserverpb/rpc.proto`. Fields with the value zero are left out.
 
-use crate::base::tree::{Sort, Value};
+use porthole_base::tree::{Sort, Value};
+
 use crate::catalogue::{Circumstances, look_up};
 use crate::parse::format::Sink;
 use crate::parse::formats::foreign::etcdctl::{Fault, NO_LEADER, unhealthy, unstarted};

@@ -1,9 +1,10 @@
 //! Reads JSON that was quoted, numbered or coloured, from its cleaned lines.
 
-use crate::base::span::Span;
-use crate::base::tree::json::documents::{Documents, Step};
-use crate::base::tree::json::read;
-use crate::base::tree::{Place, Tree};
+use porthole_base::span::Span;
+use porthole_base::tree::json::documents::{Documents, Step};
+use porthole_base::tree::json::read;
+use porthole_base::tree::{Place, Tree};
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part, Reading, Sink};
 use crate::parse::issue::Issue;

@@ -1,17 +1,18 @@
 //! Reads JSON documents object by object, so that a list of any length needs the memory of one object.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Span;
-use crate::base::tree::json::documents::{Documents, Step};
-use crate::base::tree::json::{Filter, read};
-use crate::base::tree::{Place, Tree};
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_base::tree::json::documents::{Documents, Step};
+use porthole_base::tree::json::{Filter, read};
+use porthole_base::tree::{Place, Tree};
+
 use crate::ingest::window::Window;
 use crate::parse::format::{Context, Part, Sink, TextReading};
 use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::issue::Issue;
 use crate::parse::objects::emit::Objects;
 use crate::parse::record::Places;
-use crate::phrase;
 
 /// Fields that no rule reads: schemas, and metadata of the API server, which is half of `-o json`.
 pub const FILTER: Filter = Filter { skip: &["managedFields", "kubectl.kubernetes.io/last-applied-configuration", "openAPIV3Schema"] };

@@ -1,8 +1,9 @@
 //! Joins lines into one text and remembers their positions.
 
-use crate::base::scan::lines;
-use crate::base::span::Span;
-use crate::base::tree::Place;
+use porthole_base::scan::lines;
+use porthole_base::span::Span;
+use porthole_base::tree::Place;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::record::Places;
 

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::parse::common::Common;
 use crate::parse::format::{Context, Sink};
 use crate::parse::kubectl_command::plural;

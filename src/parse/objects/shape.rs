@@ -1,6 +1,6 @@
 //! The kind of objects without `kind`, such as items of old dumps and fragments: from their fields, else from their file.
 
-use crate::base::tree::Value;
+use porthole_base::tree::Value;
 
 /// Fields that only this kind has.
 const SHAPES: &[(&str, &str)] = &[

@@ -6,7 +6,8 @@
 //! apiVersion: v1
 //! ```
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::ingest::command::Command;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;

@@ -1,7 +1,9 @@
 //! Reads YAML line by line. Each document, and each item of a list, is parsed separately.
 
-use crate::base::span::Span;
-use crate::base::tree::{Place, Tree, yaml};
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_base::tree::{Place, Tree, yaml};
+
 use crate::ingest::clean::indent;
 use crate::ingest::repair::GUESSED;
 use crate::ingest::window::Lookahead;
@@ -14,7 +16,6 @@ use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::count_filler;
 use crate::parse::objects::yaml_key::split_yaml_key;
 use crate::parse::objects::yaml_manifest::{inspect, is_mistyped_key, is_omission};
-use crate::phrase;
 
 /// How many invalid lines are reported one by one.
 const MAX_ISSUES: usize = 5;
@@ -373,6 +374,6 @@ fn begins_block(text: &str) -> bool {
 }
 
 /// The message for a line that is not valid YAML.
-fn not_yaml() -> crate::base::i18n::Phrase {
+fn not_yaml() -> porthole_base::i18n::Phrase {
     phrase!("Skipped: this line is not valid YAML.", "这一行在此处不是合法的 YAML，已略过。")
 }

@@ -1,6 +1,7 @@
 //! Finds what limits the checks on a YAML document: syntax errors, omissions, template actions and Kustomize.
 
-use crate::base::tree::Value;
+use porthole_base::tree::Value;
+
 use crate::ingest::clean::indent;
 use crate::parse::format::Sink;
 use crate::parse::objects::lines::Lines;

@@ -1,6 +1,6 @@
 //! The possible values of each column. They distinguish rows from other lines, and separate cells if the gaps were lost.
 
-use crate::base::time::parse_age;
+use porthole_base::time::parse_age;
 
 /// The kind of cells of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Phrases for a number of resources.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
 
 /// Resources with a common name: singular, plural, Chinese. Others are called by their kind in both languages.
 const WORDS: &[(&str, &str, &str, &str)] = &[

@@ -3,7 +3,10 @@
 pub(crate) mod meaning;
 pub(crate) mod translate;
 
-use crate::base::strings::has_random_end;
+use meaning::{Meaning, normalised};
+use porthole_base::strings::has_random_end;
+use translate::node_readiness;
+
 use crate::ingest::command::split_outside_quotes;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
@@ -13,8 +16,6 @@ use crate::parse::table::cell::CellKind;
 use crate::parse::table::cut::Cutter;
 use crate::parse::table::header::{Apart, header, words_apart};
 use crate::parse::table::kinds::identify;
-use meaning::{Meaning, normalised};
-use translate::node_readiness;
 
 /// Number of rows that are searched for values that identify the kind.
 const SAMPLE_ROWS: usize = 8;

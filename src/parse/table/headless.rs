@@ -1,6 +1,7 @@
 //! Rows without a header: finds their table from the values. If the command names the kind, only that is tried.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty, Opened};

@@ -4,8 +4,10 @@ mod cut_off;
 
 use std::borrow::Cow;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::span::Span;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::span::Span;
+use porthole_base::{phrase, text};
+
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
@@ -22,7 +24,6 @@ use crate::parse::table::marks::{resembles_row, without_marks};
 use crate::parse::table::resource::{Resource, is_custom, resource};
 use crate::parse::table::signature::kind_prefix;
 use crate::parse::table::wrap::{Join, NARROWEST, Wrap, labels_continue, unwrap_lines, with_output};
-use crate::{phrase, text};
 
 /// Columns that name the object; `top pods --containers` has NAME for the container.
 const NAMING: [&str; 3] = ["POD", "NAME", "OBJECT"];

@@ -1,11 +1,12 @@
 //! The resource of a table and how certain it is: from corrections, columns, the command and the file name.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::parse::format::{Context, MatchCertainty};
 use crate::parse::table::header::Header;
 use crate::parse::table::kinds::{identify, printed};
-use crate::phrase;
 
 /// The resource of a table.
 #[derive(Clone, Debug, PartialEq, Eq)]

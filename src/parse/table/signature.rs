@@ -1,7 +1,8 @@
 //! Values that identify the kind of a row without a header, where the shape of its columns alone does not.
 
-use crate::base::kind::Kind;
-use crate::base::time::parse_age;
+use porthole_base::kind::Kind;
+use porthole_base::time::parse_age;
+
 use crate::parse::table::header::words_apart;
 
 /// The kind in front of the name in a row of `kubectl get all`: `deployment.apps`.

@@ -1,6 +1,6 @@
 //! The answer to a typed command: kubectl's output, and a note from the drill.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
 
 /// A range of lines in a pasted text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

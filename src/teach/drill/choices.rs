@@ -1,15 +1,16 @@
 //! The causes to choose from. The wrong ones come from the same family as the right one, and no choice names an object or a value.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::catalogue::entries::{entries, entry};
 use crate::catalogue::entry::Entry;
 use crate::catalogue::schema::Role;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rules::RULES;
 use crate::ingest::link_format::fnv_1a;
-use crate::phrase;
 
 /// The id of a rule or a catalogue entry, and its text.
 pub(super) type Choice = (&'static str, Phrase);

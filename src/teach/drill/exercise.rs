@@ -1,12 +1,13 @@
 //! A drill in progress: the question, progressive hints, the judgement of an answer, and the solution with its evidence. All of it is
 //! derived from the drill's texts, so none of it is stored in a link.
 
+use porthole_base::command_line::CommandLine;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::time::age;
+use porthole_base::{phrase, text};
 use serde::{Deserialize, Serialize};
 
-use crate::base::command_line::CommandLine;
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
-use crate::base::time::age;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;
 use crate::explain::incident::{Form, State, picture};
@@ -19,7 +20,6 @@ use crate::teach::drill::choices::{Choice, Facts, NOTHING, OWN, SYMPTOM, choices
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::symptom::behind_symptom;
 use crate::teach::drill::typed::commands;
-use crate::{phrase, text};
 
 /// The introduction shown to the trainee.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -25,9 +25,10 @@ mod top;
 mod tree;
 mod warning;
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::order::SharedSort;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::order::SharedSort;
+
 use crate::ingest::link_format::named::Named;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::strings::without_ordinal;
+use porthole_base::kind::Kind;
+use porthole_base::strings::without_ordinal;
+
 use crate::ingest::link_format::named::Named;
 use crate::ingest::prompt::prompted;
 use crate::link::names::aliases;

@@ -1,7 +1,8 @@
 //! Encodes a drill for a link or a page: its texts, title and situation. The solution is not included; the recipient recomputes it from the
 //! texts.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::ingest::link_format::Payload;
 use crate::ingest::link_format::flaw::Flaw;
 use crate::ingest::link_format::wrapped::DRILL;

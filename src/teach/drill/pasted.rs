@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::io::Read;
 use std::rc::Rc;
 
-use crate::base::kind::Kind;
-use crate::base::span::{SourceId, Span};
+use porthole_base::kind::Kind;
+use porthole_base::span::{SourceId, Span};
+
 use crate::ingest::link_format::named::Named;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Window;
@@ -177,7 +178,7 @@ impl Sink for Collector {
             Record::Usage(row) => self.row(row, Form::Usage),
             Record::Described(it) => self.add(Kind::parse(&it.resource), it.namespace.as_deref(), &it.name, it.span, Form::Described),
             Record::Object(it) => {
-                let kind = Kind::from_api(it.kind, it.value.get("apiVersion").and_then(crate::base::tree::Value::str));
+                let kind = Kind::from_api(it.kind, it.value.get("apiVersion").and_then(porthole_base::tree::Value::str));
                 self.add(kind, it.namespace, it.name, it.span(it.value), Form::Object);
             }
             Record::LogRead(it) => {

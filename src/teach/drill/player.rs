@@ -1,7 +1,8 @@
 //! Serves requests about drills, which are identified by their link payload.
 
-use crate::base::i18n::Phrase;
-use crate::phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::{Exercise, Reply};
 use crate::teach::drill::sheet::{Opened, Sheet};

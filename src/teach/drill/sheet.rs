@@ -1,10 +1,10 @@
 //! The briefing, hints and solution of a drill, for the author's preview and for the page that plays it.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
 use crate::link::quotes::Quote;
 use crate::model::query::workload::workload_name;
 use crate::teach::drill::Drill;

@@ -1,13 +1,14 @@
 //! The correct choice of a drill whose diagnosis ends at a symptom, such as a crash loop.
 
-use crate::base::failure::may_be_error;
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::failure::may_be_error;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::catalogue::entries::entry;
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rule_with_id;
-use crate::phrase;
 
 /// What the outputs show about the cause behind `root`; `None` if `root` is a cause itself. `log_lines` are those among its evidence.
 pub(super) fn behind_symptom(root: &Finding, log_lines: &[&str]) -> Option<Phrase> {

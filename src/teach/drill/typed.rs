@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
-use crate::base::command_line::CommandLine;
-pub use crate::base::command_line::clients::VERBS;
-use crate::base::order::SharedSort;
-use crate::base::shell;
+use porthole_base::command_line::CommandLine;
+pub use porthole_base::command_line::clients::VERBS;
+use porthole_base::order::SharedSort;
+use porthole_base::shell;
 
 /// Flags that do not affect a drill's output.
 const IGNORED_FLAGS: &str = " chunk-size ignore-not-found request-timeout v watch follow watch-only cache-dir server-print \

@@ -1,7 +1,8 @@
 //! The cluster-specific data for a question or step: placeholder values, wrong answers and evidence.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::{Seen, Span};
+use porthole_base::i18n::Phrase;
+use porthole_base::span::{Seen, Span};
+
 use crate::diagnose::result::finding::Evidence;
 use crate::model::cluster::Cluster;
 use crate::report::Report;

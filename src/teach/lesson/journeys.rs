@@ -4,7 +4,8 @@ mod command;
 mod faults;
 mod request;
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+
 use crate::explain::journey::{Actor, Hop, Journey, Station, Subject};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;

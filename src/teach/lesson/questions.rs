@@ -15,8 +15,9 @@ mod pods;
 pub mod services;
 mod store;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::order::SharedSort;
+
 use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input, Values, seeded_hash};
 use crate::teach::lesson::parts::parts;

@@ -13,8 +13,11 @@ mod taint;
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+pub(super) use reading::TOGETHER;
+
 use crate::diagnose::result::finding;
 use crate::explain::article::Article;
 use crate::explain::articles::article_for;
@@ -28,15 +31,12 @@ use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::records::record;
-use crate::phrase;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::journey;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::texts::filled;
 use crate::teach::lesson::{Chapter, Covered, Notes, Rows, Step};
-
-pub(super) use reading::TOGETHER;
 
 /// An entry of `steps.yaml`. `src/build/lesson.rs` describes the fields.
 struct StepTexts {

@@ -1,7 +1,8 @@
 //! Fills in the templates of steps and questions, which have `{name}` placeholders for values from the cluster.
 
-use crate::base::CHECKED;
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::CHECKED;
+use porthole_base::i18n::{Phrase, Text};
+
 use crate::teach::lesson::case::{Case, Values};
 
 /// Fills in both languages with the values of a case.

@@ -1,9 +1,10 @@
 //! User-facing text of the comparison.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::compare::comparison::{Chapter, KnownBy};
 use crate::diagnose::recovery::outcome::Outcome;
-use crate::{phrase, text};
 
 pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
 pub const HOW: Text = text!(
@@ -68,8 +69,9 @@ pub fn changes(count: usize) -> Phrase {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::i18n::Phrase;
+
     use super::tally;
-    use crate::base::i18n::Phrase;
     use crate::compare::comparison::{Chapter, Trend};
     use crate::diagnose::recovery::outcome::Outcome;
     use crate::diagnose::result::finding::Severity;

@@ -1,8 +1,8 @@
 //! The comparison card (headline, incidents and changed objects), and the dialog that takes the second output.
 
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend};
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::result::finding::Evidence;

@@ -1,8 +1,8 @@
 //! Paints the badge of a comparison or a what-if on the edge of a part.
 
+use porthole_base::i18n::Lang;
 use yew::{Html, html};
 
-use crate::base::i18n::Lang;
 use crate::export::picture::mark::Mark;
 use crate::export::svg::shapes::{rect, text_at};
 use crate::layout::geometry::Rect;

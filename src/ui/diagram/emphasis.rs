@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::base::order::Set;
+use porthole_base::order::Set;
+
 use crate::export::picture::chain::Step;
 use crate::export::picture::changes::Marks;
 use crate::layout::scene::{Edge, Health, Scene};

@@ -1,8 +1,8 @@
 //! A scene as a standalone SVG document, and as elements for a printed page.
 
+use porthole_base::i18n::Lang;
 use yew::Html;
 
-use crate::base::i18n::Lang;
 use crate::export::svg::{document, elements};
 use crate::layout::scene::Scene;
 

@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use porthole_base::kind::Kind;
 use yew::prelude::*;
 
-use crate::base::kind::Kind;
 use crate::export::picture::locate::{Located, locate};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;

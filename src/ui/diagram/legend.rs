@@ -1,12 +1,12 @@
 //! The legend of the diagram.
 
+use porthole_base::i18n::{Lang, Text};
+use porthole_base::text;
 use yew::prelude::*;
 
-use crate::base::i18n::{Lang, Text};
 use crate::export::picture::symbols::{notation, symbols};
 use crate::export::svg::tree::Svg;
 use crate::layout::scene::Scene;
-use crate::text;
 use crate::ui::diagram::sheet::Sheet;
 
 #[derive(PartialEq, Properties)]

@@ -1,17 +1,16 @@
 //! The minimap: an overview of the scene with the viewport outlined.
 
-use yew::prelude::*;
-
+use porthole_base::i18n::Lang;
+use porthole_base::text;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
+use yew::prelude::*;
 
-use crate::base::i18n::Lang;
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::parts::health_class;
 use crate::export::svg::shapes::n;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Health, Scene};
-use crate::text;
 use crate::ui::diagram::camera::{Camera, clamp};
 
 const MAX_FAULTS: usize = 150;

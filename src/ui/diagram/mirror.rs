@@ -2,15 +2,14 @@
 //!
 //! The tree is visible only while it has the focus.
 
-use yew::prelude::*;
-
+use porthole_base::i18n::Lang;
+use porthole_base::text;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
 
-use crate::base::i18n::Lang;
 use crate::export::svg::labels::label;
 use crate::layout::scene::{Health, Scene, Shape};
-use crate::text;
 
 /// The table view lists the rest.
 const MAX_ROWS: usize = 200;

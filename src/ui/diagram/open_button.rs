@@ -1,8 +1,8 @@
 //! The button on the selected card that opens the level below it.
 
+use porthole_base::i18n::Lang;
 use yew::prelude::*;
 
-use crate::base::i18n::Lang;
 use crate::export::svg::decimal::tenths;
 use crate::layout::geometry::Rect;
 use crate::ui::diagram::camera::Camera;

@@ -1,9 +1,10 @@
 //! Overlays on the diagram: the tooltip, step numbers, pinned names, and pointers to off-screen faults.
 
+use porthole_base::i18n::Lang;
+use porthole_base::phrase;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::i18n::Lang;
-use crate::base::visible::reveal_for_page;
 use crate::explain::purpose::purpose;
 use crate::export::captions::caption_text;
 use crate::export::edge_purposes::line;
@@ -16,7 +17,6 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::phrase;
 use crate::ui::diagram::beyond::{Beyond, beyond, is_fault};
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::steer::Direction;

@@ -2,11 +2,11 @@
 
 use std::cell::RefCell;
 
+use porthole_base::i18n::Lang;
+use porthole_base::strings::truncate;
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
-use crate::base::i18n::Lang;
-use crate::base::strings::truncate;
 use crate::export::captions::caption_text;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;

@@ -1,8 +1,9 @@
 //! The diagram without a camera and without controls, scaled to its parent.
 
+use porthole_base::i18n::Lang;
+use porthole_base::text;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, classes, html};
 
-use crate::base::i18n::Lang;
 use crate::export::picture::changes::Marks;
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::edge::edge_in;
@@ -12,7 +13,6 @@ use crate::export::svg::shapes::hatch;
 use crate::export::svg::tree::Svg;
 use crate::layout::scene::{Edge, Part, Scene};
 use crate::model::part::PartId;
-use crate::text;
 use crate::ui::diagram::badge;
 
 const HIDDEN: &str = "is-hidden";

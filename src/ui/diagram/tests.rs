@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::kind::Kind;
-use crate::base::time::Stamp;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::kind::Kind;
+use porthole_base::time::Stamp;
+
 use crate::export::captions::{caption_text, quorum};
 use crate::export::svg::labels::label;
 use crate::layout::edge_purpose::EdgePurpose;

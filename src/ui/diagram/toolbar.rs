@@ -1,9 +1,8 @@
 //! The zoom buttons.
 
+use porthole_base::i18n::{Lang, Text};
+use porthole_base::text;
 use yew::prelude::*;
-
-use crate::base::i18n::{Lang, Text};
-use crate::text;
 
 /// A zoom command from a button or a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! The panel beside a drill's terminal: hints, answer choices and the solution.
 
+use porthole_base::i18n::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::teach::drill::exercise::{Judgement, Solution};
 use crate::teach::drill::sheet::Sheet;
 use crate::ui::context::App;

@@ -5,10 +5,10 @@ use std::io;
 use std::rc::Rc;
 
 use flate2::read::GzDecoder;
+use porthole_base::i18n::Phrase;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::Briefing;
 use crate::teach::gallery::{Story, Topic, lesson, stories};

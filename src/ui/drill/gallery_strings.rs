@@ -1,7 +1,7 @@
 //! User-facing text of the gallery.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 pub const TITLE: Text = text!("Practise: find the fault", "练习：找出故障");
 pub const WHY: Text = text!(

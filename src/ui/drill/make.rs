@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use porthole_base::i18n::Text;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::link::{COMFORTABLE, MOST};
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;

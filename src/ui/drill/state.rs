@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::teach::drill::exercise::{Judgement, Reply};
 use crate::teach::drill::sheet::{Opened, Sheet};
 use crate::ui::state::AppState;

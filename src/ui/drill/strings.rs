@@ -1,7 +1,7 @@
 //! User-facing text of drills.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const MAKE: Text = text!("Create a drill", "制作演练");
 pub const MAKE_WHY: Text = text!(

@@ -1,10 +1,10 @@
 //! The drill screen: the question, and a terminal that answers kubectl commands.
 
+use porthole_base::visible::reveal_for_page;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::ui::context::App;
 use crate::ui::drill::answer::drill_answer;
 use crate::ui::drill::effects::{complete, is_text_marked, of};

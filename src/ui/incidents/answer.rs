@@ -1,13 +1,13 @@
 //! The short answer below the headline, always in this order: the reason, the proof, what to do, the next command, and the effects.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::result::finding::{Confidence, Evidence, Finding};
 use crate::diagnose::result::fix::FixLine;
 use crate::diagnose::result::incident::Incident;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::next_step::next_step;

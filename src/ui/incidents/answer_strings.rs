@@ -1,7 +1,7 @@
 //! User-facing text about how new output changes earlier findings.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const BEFORE: Text = text!("Earlier evidence", "此前的依据");
 pub const AFTER: Text = text!("New evidence", "新的依据");

@@ -1,8 +1,8 @@
 //! The background of a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::diagnosis::Resolved;
 use crate::export::words;
 use crate::report::SourceReport;

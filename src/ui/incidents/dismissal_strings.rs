@@ -1,7 +1,7 @@
 //! User-facing text for dismissing a finding.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 pub const DISMISS: Text = text!("Dismiss", "忽略");
 pub const WHY: Text = text!("Reason for dismissing", "忽略原因");

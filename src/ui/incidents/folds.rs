@@ -1,8 +1,9 @@
 //! The two folds below the answer. The second is about the cluster if there is nothing to explain.
 
+use porthole_base::i18n::Text;
+use porthole_base::{phrase, text};
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::export::words;
 use crate::report::SourceReport;
@@ -16,7 +17,6 @@ use crate::ui::incidents::past::{further_stories, past_evidence};
 use crate::ui::incidents::strings::DETAILS;
 use crate::ui::incidents::trail::trail;
 use crate::ui::incidents::verdict::copy_summary;
-use crate::{phrase, text};
 
 const CHECKED: Text = text!("What was checked", "检查了什么");
 

@@ -1,7 +1,7 @@
 //! User-facing text of the verdict and of the trail below it.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
 pub const WAITING: Text = text!("Now paste the output here", "现在把它的输出粘贴到这里");

@@ -1,8 +1,8 @@
 //! The impact of an incident, what is at risk, and what still works.
 
+use porthole_base::i18n::{Phrase, Text};
 use yew::prelude::*;
 
-use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::views::glance;
 use crate::ui::context::App;

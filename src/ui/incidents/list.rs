@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use porthole_base::{phrase, text};
 use yew::prelude::*;
 
 use crate::diagnose::result::incident::Incident;
@@ -15,7 +16,6 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
-use crate::{phrase, text};
 
 /// More rows would leave no room for the open incident.
 const MAX_ROWS: usize = 6;

@@ -1,15 +1,15 @@
 //! The next step: a command with the field for its output, after the choice of an application if the text does not show it.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
+use porthole_base::visible::reveal_for_page;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::result::finding::Step;
 use crate::export::next_step::NextStep;
 use crate::export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT, REPEAT_COMMAND};
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::reply::reply;

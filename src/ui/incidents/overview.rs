@@ -1,11 +1,11 @@
 //! The cluster overview: facts, each with its source line.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::diagnose::result::finding::Evidence;
 use crate::explain::overview::Fact;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::inspector::strings as details;
 use crate::ui::state::msg::Msg;

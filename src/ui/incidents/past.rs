@@ -1,5 +1,6 @@
 //! The story of an incident that is no longer open: what happened, what shows that it is over, and the check that is still needed.
 
+use porthole_base::phrase;
 use yew::prelude::*;
 
 use crate::diagnose::recovery::{PastIncident, State};
@@ -8,7 +9,6 @@ use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::export::next_step::NextStep;
 use crate::export::past_incident::{Section, sections};
 use crate::export::words::EARLIER;
-use crate::phrase;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings::duration;

@@ -1,10 +1,11 @@
 //! The receipt for the last paste: one sentence that says what was read or what it has changed, with Undo.
 
+use porthole_base::command_line::CommandLine;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::visible::reveal_for_page;
+use porthole_base::{phrase, text};
 use yew::prelude::*;
 
-use crate::base::command_line::CommandLine;
-use crate::base::i18n::{Phrase, Text};
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::recovery::follow_up::{Answer, Round};
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::result::diagnosis::Diagnosis;
@@ -17,7 +18,6 @@ use crate::ui::shell::undo::undo_buttons;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 use crate::ui::worker::report_summary::ReportSummary;
-use crate::{phrase, text};
 
 const ONLY_COMMAND: Text = text!("That is the command. Run it, and paste its output.", "粘贴的是命令本身。请先执行，再粘贴它的输出。");
 

@@ -1,13 +1,13 @@
 //! The answer to the next command: a field for its output, and a question if Porthole cannot read that output.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::diagnose::command::read_back::is_read;
 use crate::diagnose::result::finding::Step;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
 use crate::ui::start::paste::{take_paste, take_text};

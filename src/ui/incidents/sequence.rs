@@ -2,13 +2,13 @@
 
 use std::cmp::Reverse;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::text;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
 use crate::diagnose::result::incident::Incident;
 use crate::explain::words::ago;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::widgets::prose::prose;
 

@@ -1,14 +1,14 @@
 //! What the open incident breaks, in a few words for each step, numbered as in the diagram. The headline stands for the first step.
 
+use porthole_base::i18n::Text;
+use porthole_base::order::SharedSort;
+use porthole_base::text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::base::order::SharedSort;
 use crate::diagnose::result::finding::Confidence;
 use crate::diagnose::result::incident::{Effect, Incident};
 use crate::export::short::{ShortAnswer, is_inferred};
 use crate::export::words::confidence;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::incidents::impact::{Rows, impact_list, impact_rows};
 use crate::ui::incidents::strings as incidents;

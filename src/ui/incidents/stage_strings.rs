@@ -1,8 +1,9 @@
 //! User-facing text for the stages of an incident.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
+
 use crate::explain::incident::State;
-use crate::text;
 
 /// The name of a state, for screen readers.
 pub const fn state(state: State) -> Text {

@@ -1,9 +1,9 @@
 //! The details of an incident as lists for a narrow column: the start of a pod, replaced pods, a broken path.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
 use crate::diagnose::result::finding::Evidence;
 use crate::explain::incident::selection::groups_about;
 use crate::explain::incident::{Form, Group, Item, State};

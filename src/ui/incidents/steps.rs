@@ -1,8 +1,8 @@
 //! The steps of an incident, numbered as in the diagram, each with its proof.
 
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::views::chain_steps;

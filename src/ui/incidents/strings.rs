@@ -1,10 +1,10 @@
 //! User-facing text of the left column: incidents, notes and gaps.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::diagnose::result::finding::{Confidence, Severity};
 use crate::export::words;
-use crate::{phrase, text};
-
 pub use crate::export::words::{
     ALTERNATIVES, AT_RISK as RISK, CHANGES, FIX, HIT, NEXT, NOT_JUDGED as GAPS, NOTES, POSTURE, POSTURE_WHY, STILL_WORKS as WORKS,
 };

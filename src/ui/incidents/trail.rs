@@ -1,9 +1,9 @@
 //! The results of all further outputs, the newest first, each with its evidence.
 
+use porthole_base::i18n::Text;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::recovery::follow_up::{Answer, Round};
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::export::words::ALREADY_CHECKED;

@@ -1,8 +1,9 @@
 //! The verdict: a card with the headline, and its answer below.
 
+use porthole_base::i18n::Text;
+use porthole_base::{phrase, text};
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::result::verdict::Verdict;
@@ -26,7 +27,6 @@ use crate::ui::state::headline::Headline;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_text};
-use crate::{phrase, text};
 
 /// The columns of a headline that fit into two lines. A longer one is split, or gets a smaller font.
 const LONG_HEADLINE: usize = 60;

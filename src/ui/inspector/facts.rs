@@ -1,8 +1,8 @@
 //! The facts of the selected part: named fields and lists, whose links select other parts.
 
+use porthole_base::i18n::Text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::explain::inspection::{FactSection, Field, Tone, Value};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

@@ -1,8 +1,8 @@
 //! The top of the inspector: what the part is for, with folds for what fails without it and for its configuration.
 
+use porthole_base::kind::Kind;
 use yew::prelude::*;
 
-use crate::base::kind::Kind;
 use crate::explain::article::Article;
 use crate::explain::articles::article_about;
 use crate::explain::components::facts;

@@ -1,10 +1,10 @@
 //! "Can it reach …?": follows a connection from the selected pod or workload, hop by hop.
 
+use porthole_base::i18n::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::finding::Evidence;
 use crate::explain::connection::{Check, Connection};
 use crate::explain::inspection::{Inspection, Tone};

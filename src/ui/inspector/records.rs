@@ -1,9 +1,9 @@
 //! The tabs of the inspector for events, logs and source lines.
 
+use porthole_base::span::Span;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::span::Span;
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::result::incident::Incident;
 use crate::explain::inspection::{EventRow, Excerpt, Tone};
 use crate::ui::context::App;

@@ -1,7 +1,7 @@
 //! User-facing text of the inspector.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 pub const COLUMN: Text = text!("Details", "详情");
 pub const HERE: Text = text!("In this cluster", "当前状态");

@@ -1,8 +1,8 @@
 //! The first tab of the inspector: findings, facts, evidence, the explanation, and what-if.
 
+use porthole_base::i18n::{Phrase, Text};
 use yew::prelude::*;
 
-use crate::base::i18n::{Phrase, Text};
 use crate::explain::article::Article;
 use crate::explain::explanation::Explanation;
 use crate::explain::reference::entry::{CHECK, WITHOUT};

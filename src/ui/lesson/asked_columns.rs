@@ -1,6 +1,6 @@
 //! Reduces a table that is too wide for the homework's column to the names and the columns that a question is about.
 
-use crate::base::strings::cells_of;
+use porthole_base::strings::cells_of;
 
 /// A narrower table is shown as it was printed.
 const MAX_WIDTH: usize = 60;

@@ -1,9 +1,9 @@
 //! Text for a class, in one language or in both.
 
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::visible::reveal_for_page;
 use crate::ui::context::App;
 use crate::ui::lesson::class_state::Class;
 use crate::ui::widgets::prose::prose;

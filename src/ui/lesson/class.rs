@@ -1,9 +1,9 @@
 //! The class screen: the lesson step by step, for a projector.
 
+use porthole_base::visible::reveal_for_page;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::result::finding;
 use crate::diagnose::result::finding::Place;
 use crate::explain::reference::entry::entry;

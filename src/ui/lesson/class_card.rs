@@ -1,8 +1,8 @@
 //! The explanation of a card that is selected during a class.
 
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::explain::explanation::Explanation;
 use crate::explain::purpose::purpose;
 use crate::layout::scene::Health;

@@ -2,9 +2,9 @@
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::lesson::bilingual::say;

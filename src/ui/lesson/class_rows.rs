@@ -1,8 +1,8 @@
 //! Rows of pasted `kubectl get` output as a table in large type, without the columns of `-o wide`.
 
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::export::telling::highlights;
 use crate::teach::lesson::{Rows, Step};
 use crate::ui::context::App;

@@ -1,8 +1,9 @@
 //! User-facing text of the class screen.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::ui::lesson::class_state::Switch;
-use crate::{phrase, text};
 
 pub const BEGIN: Text = text!("Teach with this cluster", "用这个集群上课");
 pub const BEGIN_WHY: Text = text!(

@@ -4,11 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::span::{Seen, Span};
 use serde::{Deserialize, Serialize};
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::span::{Seen, Span};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::part::PartId;

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use porthole_base::phrase;
+
 use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::model::part::PartId;
 use crate::model::products::product;
-use crate::phrase;
 use crate::teach::lesson::Question;
 use crate::ui::lesson::question_set::QuestionSet;
 use crate::ui::state::AppState;
@@ -194,8 +195,9 @@ pub fn without_states(scene: &Scene) -> Rc<Scene> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_base::i18n::Phrase;
+
     use super::*;
-    use crate::base::i18n::Phrase;
     use crate::teach::lesson::{Chapter, Choice, Level};
 
     fn question(choices: usize) -> Question {

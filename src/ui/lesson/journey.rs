@@ -1,8 +1,9 @@
 //! The path of a command or a request: its picture, which the class shows too, and the screen that plays it outside a class.
 
+use porthole_base::text;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::explain::journey::{Actor, Hop, Journey, Subject};
 use crate::export::picture::changes::Marks;
 use crate::export::svg::parts::content;
@@ -10,7 +11,6 @@ use crate::layout::diagram::journey::{draw, part_of};
 use crate::layout::scene::Part;
 use crate::model::part::PartId;
 use crate::teach::lesson::Step;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still_with;
 use crate::ui::lesson::class_card::selection;

@@ -1,8 +1,8 @@
 //! A pop-up window for a second screen. The page renders into it and copies its styles there.
 
+use porthole_base::i18n::Lang;
 use web_sys::{Element, Window};
 
-use crate::base::i18n::Lang;
 use crate::ui::lesson::strings;
 
 /// The attributes of the root element that the style sheet depends on.

@@ -1,7 +1,7 @@
 //! User-facing text of the homework.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const HEADING: Text = text!("Read this cluster yourself", "自己读懂这个集群");
 pub const INTRO: Text = text!(

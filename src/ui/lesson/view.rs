@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::teach::lesson::{Choice, Question};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

@@ -1,7 +1,8 @@
 //! Chips and node headings for the board of a class. Its large text leaves them narrow, and a class cannot hover over a shortened
 //! caption, so a caption that does not fit continues on a second line.
 
-use crate::base::i18n::Lang;
+use porthole_base::i18n::Lang;
+
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::{INDENT, fit, fit_name, fitting};
 use crate::export::svg::parts;

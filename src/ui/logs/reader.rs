@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+use porthole_base::strings::hash_of;
 use serde::{Deserialize, Serialize};
 
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
-use crate::base::strings::hash_of;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogText;
 use crate::model::object_ref::ObjectRef;

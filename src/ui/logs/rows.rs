@@ -1,10 +1,10 @@
 //! The lines of logs as rows: in the order of time, with repeated lines folded.
 
+use porthole_base::order::SharedSort;
+use porthole_base::strings::{hash_of, template_of, truncate};
+use porthole_base::time::Stamp;
 use serde::{Deserialize, Serialize};
 
-use crate::base::order::SharedSort;
-use crate::base::strings::{hash_of, template_of, truncate};
-use crate::base::time::Stamp;
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::said::time_of_line;
 use crate::parse::log::shapes;

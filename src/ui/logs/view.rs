@@ -3,14 +3,15 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use porthole_base::i18n::{Text, thousands};
+use porthole_base::span::{SourceId, Span};
+use porthole_base::visible::reveal_for_page;
+use porthole_base::{phrase, text};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::base::i18n::{Text, thousands};
-use crate::base::span::{SourceId, Span};
-use crate::base::visible::reveal_for_page;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::logs::reader::{Page, PageRequest, Query};
@@ -19,7 +20,6 @@ use crate::ui::share::cover::SharedLogPanel;
 use crate::ui::shell::strings::CLOSE;
 use crate::ui::sources::strings::LOADING;
 use crate::ui::state::msg::Msg;
-use crate::{phrase, text};
 
 /// The rows in one part.
 const ROWS: usize = 400;

@@ -1,14 +1,14 @@
 //! The search field. It dims what does not match in the diagram, and lists the matching objects and reference entries.
 
+use porthole_base::text;
+use porthole_base::visible::reveal_for_page;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::explain::reference::search as find;
 use crate::layout::request::Grouping;
 use crate::model::object_ref::ObjectRef;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::ids::SEARCH_FIELD;
 use crate::ui::reference::search_strings;

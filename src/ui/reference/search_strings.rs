@@ -1,8 +1,9 @@
 //! User-facing text of the search and of the node grouping.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::layout::request::Grouping;
-use crate::{phrase, text};
 
 pub const FIND: Text = text!("Find (/)", "查找 (/)");
 pub const HOW: Text = text!(

@@ -1,7 +1,7 @@
 //! User-facing text of the reference.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const REFERENCE: Text = text!("Reference", "参考手册");
 pub const INTRO: Text = text!(

@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
-use crate::base::visible::reveal_for_page;
 use crate::explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
 use crate::explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
 use crate::export::captions::caption_text;

@@ -1,9 +1,9 @@
 //! A button that asks before it deletes stored data.
 
+use porthole_base::i18n::Text;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::ui::context::App;
 use crate::ui::saved::effects::{SavedAction, act};
 use crate::ui::saved::strings;

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Array;
+use porthole_base::i18n::Text;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::ui::context::{App, Services, storage};
 use crate::ui::input::ids;
 use crate::ui::saved::session_file;

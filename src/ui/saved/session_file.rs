@@ -5,7 +5,8 @@
 
 use std::rc::Rc;
 
-use crate::base::time::Stamp;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::cover::Cover;
 use crate::model::part::PartId;

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::order::SharedSort;
+
 use crate::ui::input::{Input, Origin};
 use crate::ui::lines::Lines;
 use crate::ui::saved::{session_file, strings};

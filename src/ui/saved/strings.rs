@@ -1,7 +1,7 @@
 //! User-facing text of saved sessions.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const SAVED_SESSIONS: Text = text!("Saved sessions", "已保存的会话");
 pub const NAME: Text = text!("Session name", "会话名称");

@@ -1,11 +1,11 @@
 //! The dialog that saves, opens and deletes sessions.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::{Input, human_size};

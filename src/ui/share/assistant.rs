@@ -1,11 +1,11 @@
 //! "Copy for an assistant": the button that opens the share dialog for it, and that dialog's last part.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::export::compose::assistant::MIN_ASSISTANT_SIZE;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::share::strings as share;

@@ -1,8 +1,8 @@
 //! The buttons of the share dialog. They wait until the list above them is that of the current choices.
 
+use porthole_base::i18n::Text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::link::{COMFORTABLE, MOST};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

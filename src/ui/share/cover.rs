@@ -1,15 +1,15 @@
 //! Shows a received cover: the sender's note, what a reply adds, and the sender's log with its gaps.
 
+use porthole_base::i18n::{Text, thousands};
+use porthole_base::visible::reveal_for_page;
+use porthole_base::{phrase, text};
 use yew::prelude::*;
 
-use crate::base::i18n::{Text, thousands};
-use crate::base::visible::reveal_for_page;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::logs::view::{scroll_to_anchor, shared_line};
 use crate::ui::shell::strings::CLOSE;
 use crate::ui::state::msg::Msg;
-use crate::{phrase, text};
 
 const LOG: Text = text!("Log lines from the sender", "发送方附上的日志");
 

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use js_sys::Promise;
+use porthole_base::i18n::{Phrase, Text};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-use crate::base::i18n::{Phrase, Text};
 use crate::export::file_name::file_name;
 use crate::export::picture::poster::Poster;
 use crate::ingest::link_format::wrapped::file_of_link;

@@ -1,7 +1,7 @@
 //! User-facing text of the exports.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const EXPORT: Text = text!("Export", "导出");
 pub const WHOLE: Text = text!("Whole diagram", "完整图片");

@@ -1,9 +1,9 @@
 //! Says that the page shows a snapshot that someone shared, and from when.
 
+use porthole_base::text;
 use yew::prelude::*;
 
 use crate::report::excerpt::{Totals, cut_lines};
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings;

@@ -1,8 +1,8 @@
 //! What the sender reviews: the facts on request, and every quote with a box that strikes it out.
 
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::link::quotes::Quote;
 use crate::ui::context::App;
 use crate::ui::share::strings as share;

@@ -1,7 +1,7 @@
 //! User-facing text of the share dialog.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const SHARE: Text = text!("Share", "分享");
 pub const FOR_ASSISTANT: Text = text!("Copy for an assistant", "复制给 AI 助手");
@@ -126,7 +126,7 @@ pub fn unmask(text: &str) -> Phrase {
 }
 
 pub fn length(characters: usize) -> Phrase {
-    phrase!("{n} characters", "{n} 个字符", n = crate::base::i18n::thousands(characters as u64))
+    phrase!("{n} characters", "{n} 个字符", n = porthole_base::i18n::thousands(characters as u64))
 }
 
 pub fn shared_by(version: &str) -> Phrase {
@@ -138,7 +138,7 @@ pub fn excerpt((kept, all): (u64, u64)) -> Phrase {
     phrase!(
         "This is an excerpt: {kept} of {all} lines, covering the incidents. Other pods are omitted and not counted.",
         "这是节选：共 {all} 行，只含与故障有关的 {kept} 行。其他 Pod 已略去，不计入数量。",
-        kept = crate::base::i18n::thousands(kept),
-        all = crate::base::i18n::thousands(all),
+        kept = porthole_base::i18n::thousands(kept),
+        all = porthole_base::i18n::thousands(all),
     )
 }

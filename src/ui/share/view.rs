@@ -3,12 +3,12 @@
 use std::rc::Rc;
 use std::time::Duration;
 
+use porthole_base::i18n::Text;
+use porthole_base::span::Span;
 use web_sys::HtmlInputElement;
 use yew::platform::time::sleep;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::base::span::Span;
 use crate::link::cover::{CoverDraft, MAX_NOTE_CHARS};
 use crate::link::outgoing::contents::{Contents, Scope};
 use crate::ui::context::App;

@@ -1,11 +1,11 @@
 //! The way from the cluster to the level that is shown.
 
+use porthole_base::text;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::layout::diagram::level::Level;
 use crate::model::products;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::shell::strings as page;
 use crate::ui::state::msg::Msg;

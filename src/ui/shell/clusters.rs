@@ -1,8 +1,8 @@
 //! The bar that switches between clusters when the input covers several.
 
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::notice_strings;

@@ -1,10 +1,10 @@
 //! Keeps the document's language, title and theme in sync with the state.
 
 use gloo_events::EventListener;
+use porthole_base::i18n::Lang;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::base::i18n::Lang;
 use crate::ui::context::App;
 use crate::ui::incidents::headline_strings;
 use crate::ui::reference::view::document_title;

@@ -1,7 +1,7 @@
 //! User-facing text of the keyboard shortcuts dialog.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 pub const HEADING: Text = text!("Keyboard shortcuts", "快捷键");
 

@@ -1,11 +1,11 @@
 //! The strip below the diagram with the key moments of the shown incident. It is one button, which opens the timeline.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::text;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::views::moments::{KeyMoment, Stage};
 use crate::layout::timeline::strip::times;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::shell::stage_bar::show_view;
 use crate::ui::state::AppState;

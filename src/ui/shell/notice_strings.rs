@@ -1,7 +1,7 @@
 //! User-facing text for progress, errors and empty views.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const READING: Text = text!("Reading", "正在读取");
 pub const CANCEL: Text = text!("Cancel", "取消");

@@ -1,8 +1,8 @@
 //! The content of the current view: a diagram or the table.
 
+use porthole_base::kind::Kind;
 use yew::prelude::*;
 
-use crate::base::kind::Kind;
 use crate::layout::request::Picture;
 use crate::layout::scene::{Caption, Scene};
 use crate::model::part::PartId;

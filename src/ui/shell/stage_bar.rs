@@ -1,15 +1,15 @@
 //! The bar above the diagram: the breadcrumb, search, and a menu with the views, the namespace filter and full screen.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
+use porthole_base::visible::reveal_for_page;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::base::visible::reveal_for_page;
 use crate::layout::diagram::faults_only;
 use crate::layout::diagram::level::Level;
 use crate::layout::request::Picture;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::reference::search::search;

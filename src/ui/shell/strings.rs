@@ -1,7 +1,7 @@
 //! User-facing text of the frame: title, top bar and stage bar.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 pub const TITLE: Text = text!("Porthole: see a cluster from its kubectl output", "Porthole：从 kubectl 输出看懂集群");
 pub const HOME: Text = text!("Porthole", "Porthole");

@@ -1,8 +1,8 @@
 //! The top bar, one line at every width: the inputs on the left and the menus on the right.
 
+use porthole_base::i18n::Lang;
 use yew::prelude::*;
 
-use crate::base::i18n::Lang;
 use crate::export::about;
 use crate::ui::compare::strings as compared;
 use crate::ui::context::App;

@@ -1,8 +1,8 @@
 //! The controls for Undo and Redo, and the warning about what a reload would lose.
 
+use porthole_base::i18n::Text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::saved::state::KeepMsg;

@@ -1,10 +1,10 @@
 //! The inputs as chips, each with its command and detected content. Clicking a chip opens the text, and the cross removes it.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
-use crate::base::visible::reveal_for_page;
-use crate::phrase;
 use crate::report::excerpt::typed_command;
 use crate::report::{BlockReport, IssueReport, SourceReport};
 use crate::ui::context::App;

@@ -1,10 +1,10 @@
 //! The form that overrides a block's kind, namespace, time and cluster, or ignores the block. Each change starts an analysis.
 
+use porthole_base::i18n::Text;
+use porthole_base::time::Stamp;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::base::time::Stamp;
 use crate::parse::cell::is_name;
 use crate::parse::correction::{CorrectedFields, Correction};
 use crate::parse::kubectl_command::plural;

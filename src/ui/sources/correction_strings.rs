@@ -1,7 +1,7 @@
 //! User-facing text of the correction form.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 pub const CORRECT: Text = text!("Edit", "更正");
 pub const CORRECTED: Text = text!("Corrected by you", "你已更正");

@@ -1,8 +1,8 @@
 //! The drawer with the input: the list of sources on one side, and the lines of the chosen source on the other.
 
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::strings as page;

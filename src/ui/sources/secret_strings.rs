@@ -1,7 +1,7 @@
 //! User-facing text of the notice about secrets.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const HEADING: Text = text!("Secrets in the text", "文本中的敏感信息");
 pub const MASKED: Text = text!(

@@ -1,9 +1,9 @@
 //! The notice that the input contains secrets: how many of each kind, and where.
 
-use crate::diagnose::result::diagnosis::Limit;
+use porthole_base::i18n::Phrase;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
+use crate::diagnose::result::diagnosis::Limit;
 use crate::redact::hit::{Tally, totals};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

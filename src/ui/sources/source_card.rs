@@ -1,8 +1,8 @@
 //! The card of one source: the detected content of each block, and the unrecognised lines.
 
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::parse::format::MatchCertainty;
 use crate::report::{BlockReport, SourceReport};
 use crate::ui::context::App;

@@ -1,7 +1,7 @@
 //! User-facing text of the drawer.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
 
 pub const DRAWER: Text = text!("Your text", "原文");
 pub const UNKNOWN: Text = text!("not recognised", "未能识别");

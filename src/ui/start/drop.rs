@@ -5,12 +5,12 @@ use std::pin::Pin;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Promise};
+use porthole_base::order::SharedSort;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, DragEvent, Element, File, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 use yew::prelude::*;
 
-use crate::base::order::SharedSort;
 use crate::ui::context::App;
 use crate::ui::start::files::{named_files, take_files};
 use crate::ui::start::paste::take_text;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use porthole_base::i18n::Phrase;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::base::i18n::Phrase;
 use crate::export::picture::changes::Marks;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::scene::Scene;

@@ -1,7 +1,7 @@
 //! User-facing text of the start screen.
 
-use crate::base::i18n::Text;
-use crate::text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 
 pub const PROMISE: Text =
     text!("Paste kubectl output. See your cluster, what is broken, and why.", "粘贴 kubectl 的输出，看清集群的架构、哪里坏了、为什么坏。");

@@ -1,11 +1,11 @@
 //! The start screen: the input area beside a live diagram, the examples, the class, the collection, and the privacy panel.
 
+use porthole_base::i18n::Text;
+use porthole_base::text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::export::about;
 use crate::teach::examples::{EXAMPLES, Example, PREVIEW};
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::drill::gallery::gallery_offer;
 use crate::ui::icons::{Glyph, icon};

@@ -4,9 +4,10 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::base::kind::Kind;
-use crate::base::order::Set;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::order::Set;
+use porthole_base::span::Span;
+
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::{Effect, Incident};
 use crate::diagnose::views::chain_steps::effect_groups;

@@ -1,6 +1,7 @@
 //! The headline, the open incident and the next commands.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+
 use crate::diagnose::result::finding::{Severity, Step};
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::result::verdict::Verdict;

@@ -1,6 +1,7 @@
 //! The objects that the search lists, and opening one of them.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::diagram::level::Level;
 use crate::layout::request::Picture;
 use crate::layout::scene::{Part, Shape};

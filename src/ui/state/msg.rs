@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::span::Span;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::span::Span;
+
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::explain::journey::Subject;
 use crate::layout::request::Grouping;

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::base::order::Set;
+use porthole_base::order::Set;
+
 use crate::explain::explanation::Explanation;
 use crate::explain::incident::Group;
 use crate::layout::diagram::DiagramRequest;

@@ -1,6 +1,7 @@
 //! The user's pastes and drops as steps: what each was taken for, and Undo and Redo.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::ui::input::{Input, Origin, ids};
 use crate::ui::state::AppState;
 use crate::ui::worker::further_input::{Examined, Screen};

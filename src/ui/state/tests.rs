@@ -2,10 +2,11 @@
 
 use std::borrow::Cow;
 
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::span::{SourceId, Span};
+
 use super::*;
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::{SourceId, Span};
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Confidence, Finding, Proof, Severity};
 use crate::diagnose::result::incident::Incident;
@@ -272,7 +273,7 @@ fn the_architecture_opens_for_its_room_and_the_open_incident() {
 fn with_incidents() -> AppState {
     let state = with_inputs();
     let plain = analysis(state.run_no);
-    let phrase = crate::base::i18n::Phrase::default;
+    let phrase = porthole_base::i18n::Phrase::default;
     let finding = Finding {
         rule: "node-not-ready".to_owned(),
         severity: Severity::Critical,

@@ -1,6 +1,7 @@
 //! Navigation between incidents, and to lines of the input.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::ui::state::msg::Turn;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Place};

@@ -1,6 +1,7 @@
 //! The state of the table: kind, order, filter and scroll position.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::table::RowsRequest;
 
 /// Number of rows requested before the viewport has been measured.

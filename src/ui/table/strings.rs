@@ -1,7 +1,7 @@
 //! User-facing text of the table.
 
-use crate::base::i18n::{Phrase, Text, thousands};
-use crate::{phrase, text};
+use porthole_base::i18n::{Phrase, Text, thousands};
+use porthole_base::{phrase, text};
 
 /// The table's accessible name.
 pub const NAME: Text = text!("Objects. Use the arrow keys to move and Enter for details.", "对象列表。方向键移动，回车键查看说明。");

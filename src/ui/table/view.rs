@@ -2,12 +2,12 @@
 //!
 //! Only the visible rows are fetched and rendered.
 
+use porthole_base::kind::Kind;
+use porthole_base::visible::reveal_for_page;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::base::kind::Kind;
-use crate::base::visible::reveal_for_page;
 use crate::export::svg::labels;
 use crate::layout::scene::Health;
 use crate::layout::table::{Column, Row, Rows};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
 
 use crate::export::picture::changes::Marks;
 use crate::export::picture::fates::Fates;

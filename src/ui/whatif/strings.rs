@@ -1,8 +1,9 @@
 //! User-facing text of what-if.
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::whatif::failure::What;
-use crate::{phrase, text};
 
 pub const HEADING: Text = text!("What if something fails?", "如果发生故障？");
 pub const THIS: Text = text!("What if this fails?", "如果它发生故障？");

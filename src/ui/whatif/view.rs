@@ -1,10 +1,10 @@
 //! The what-if column: the clock, the sequence of events, and what still works.
 
+use porthole_base::i18n::{Phrase, Text};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::i18n::{Phrase, Text};
 use crate::export::whatif::enough;
 use crate::model::part::PartId;
 use crate::ui::context::App;

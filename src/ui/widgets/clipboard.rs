@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
+use porthole_base::i18n::Text;
+use porthole_base::text;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
-use crate::text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::strings as page;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::result::finding::{Place, Step};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use porthole_base::span::Span;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::span::Span;
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::result::finding::Finding;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::line::Line;

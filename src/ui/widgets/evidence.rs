@@ -2,12 +2,12 @@
 
 use std::cell::Cell;
 
+use porthole_base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
+use porthole_base::i18n::Phrase;
+use porthole_base::strings::cells_of;
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
-use crate::base::i18n::Phrase;
-use crate::base::strings::cells_of;
-use crate::base::visible::reveal_for_page;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::diagnose::result::finding::Evidence;
 use crate::export::proof::is_table_header;

@@ -1,8 +1,8 @@
 //! The flags of a component, each of which unfolds to its meaning.
 
+use porthole_base::visible::reveal_for_page;
 use yew::prelude::*;
 
-use crate::base::visible::reveal_for_page;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

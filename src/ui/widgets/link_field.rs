@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use porthole_base::i18n::Text;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::link::headline::{MAX_MAIL_LEN, MAX_QR_LEN};
 use crate::link::page_url::{is_loopback, page_url};
 use crate::link::qr::qr;

@@ -1,8 +1,8 @@
 //! A modal dialog.
 
+use porthole_base::i18n::Text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::strings as page;

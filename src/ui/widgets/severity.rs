@@ -1,8 +1,8 @@
 //! Severity, confidence and trend, always shown by text as well as by colour.
 
+use porthole_base::i18n::Text;
 use yew::prelude::*;
 
-use crate::base::i18n::Text;
 use crate::compare::comparison::Trend;
 use crate::diagnose::result::finding::{Confidence, Severity};
 use crate::ui::context::App;

@@ -1,8 +1,8 @@
 //! Examines an input before it joins a diagnosis: whether it is usable, and which suggested command it answers if it shows none.
 
+use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
 use crate::diagnose::result::finding::Step;
 use crate::diagnose::views::search::Search;
 use crate::export::next_step::{Case, NextStep};

@@ -1,6 +1,7 @@
 //! A copy of the inputs with the user's masks applied, for sharing.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::result::finding::Finding;
 use crate::link::cover::CoverDraft;
 use crate::link::outgoing::contents::{Contents, Scope};

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::command_line::CommandLine;
-use crate::base::kind::Kind;
+use porthole_base::command_line::CommandLine;
+use porthole_base::kind::Kind;
+
 use crate::diagnose::command::Command;
 use crate::model::cluster::Cluster;
 use crate::model::identity::WorkloadId;

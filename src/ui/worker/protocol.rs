@@ -3,10 +3,10 @@
 //! Inputs and storable texts can be very large. They travel next to the encoded message, so that the browser can transfer them instead of
 //! copying them; `packaging/boot/worker.js` describes the envelope.
 
+use porthole_base::i18n::{Lang, Phrase};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Lang, Phrase};
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::explain::connection::Connection;
 use crate::explain::explanation::Explanation;

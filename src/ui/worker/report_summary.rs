@@ -4,9 +4,9 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::Phrase;
 use crate::compare::comparison::Comparison;
 use crate::diagnose::recovery::follow_up::Round;
 use crate::diagnose::result::diagnosis::Diagnosis;

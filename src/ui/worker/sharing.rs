@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::i18n::{Lang, Phrase};
 use serde::{Deserialize, Serialize};
 
-use crate::base::i18n::{Lang, Phrase};
 use crate::compare::compare;
 use crate::compare::comparison::Comparison;
 use crate::diagnose::result::diagnosis::Diagnosis;

@@ -4,8 +4,9 @@ use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
 use std::ops::ControlFlow;
 
-use crate::base::i18n::{Lang, Phrase};
-use crate::base::visible::reveal_for_page;
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::visible::reveal_for_page;
+
 use crate::compare::follow_up::Conversation;
 use crate::explain::connection::{Connection, connection};
 use crate::explain::explanation::Explanation;

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Phrase, thousands};
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::explain::words::span_of;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 use crate::whatif::evictions::EvictionLimit;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::EVICTION_INTERVAL;

@@ -1,8 +1,9 @@
 //! Where the API servers store the cluster's state, and how to restore it.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::model::topology::EtcdLayout;
-use crate::phrase;
 use crate::whatif::situation::Situation;
 
 /// The kind of datastore.

@@ -1,8 +1,9 @@
 //! Leader failover of the scheduler and the controller manager.
 
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::model::component::Role;
-use crate::phrase;
 use crate::whatif::failure::What;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::TAKEOVER;
@@ -72,7 +73,7 @@ pub fn describe(s: &Situation<'_>, course: &mut Course) {
     }
 }
 
-fn rule() -> crate::base::i18n::Phrase {
+fn rule() -> porthole_base::i18n::Phrase {
     phrase!(
         "The leader's Lease lasts 15 s, and standbys retry every 2 to 4.4 s. After a clean shutdown, failover can take only a few seconds.",
         "领导者的 Lease 有效期为 15 秒，备用实例每 2 到 4.4 秒重试一次。正常退出时，切换可能只需几秒。"

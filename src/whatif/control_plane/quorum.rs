@@ -1,12 +1,13 @@
 //! Describes the effects of a failure on etcd and the API servers.
 
-use crate::base::CHECKED;
-use crate::base::i18n::Phrase;
+use porthole_base::CHECKED;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
 use crate::model::topology::{EtcdLayout, Quorum};
-use crate::phrase;
 use crate::whatif::control_plane::datastore::Datastore;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::{LEADER_EXITS, SERVER_LEAVES};

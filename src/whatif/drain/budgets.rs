@@ -1,6 +1,7 @@
 //! Disruption budgets, from a table, a description or an API object.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

@@ -1,11 +1,12 @@
 //! The outcome of a drain: what users lose, then the verdict.
 
-use crate::base::i18n::Phrase;
-use crate::base::order::Set;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::Set;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 use crate::whatif::Course;
 use crate::whatif::controller::Controller;
 use crate::whatif::drain::DrainVerdict;

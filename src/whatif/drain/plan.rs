@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::diagnose::result::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
-use crate::phrase;
 use crate::whatif::drain::DrainVerdict;
 use crate::whatif::drain::budgets::{Budget, budgets};
 use crate::whatif::drain::pods::{Evictee, finalizer, ignores_budgets};

@@ -1,7 +1,8 @@
 //! The pods that a drain evicts. Source: k8s.io/kubectl, `pkg/drain/filters.go`.
 
-use crate::base::kind::Kind;
-use crate::base::pod_status::phase_of;
+use porthole_base::kind::Kind;
+use porthole_base::pod_status::phase_of;
+
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

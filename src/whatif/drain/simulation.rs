@@ -3,8 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::order::SharedSort;
-use crate::base::span::{Seen, Span};
+use porthole_base::order::SharedSort;
+use porthole_base::span::{Seen, Span};
+
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::list_names;
-use crate::phrase;
 use crate::whatif::controller::Controller;
 use crate::whatif::drain::plan::{Obstacle, Plan};
 use crate::whatif::drain::pods::finalizer;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;

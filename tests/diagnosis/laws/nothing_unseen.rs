@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use porthole::base::i18n::Lang;
 use porthole::ingest::link_format::Payload;
 use porthole::layout::diagram::DiagramRequest;
 use porthole::layout::request::{LayoutRequest, Picture};
@@ -12,6 +11,7 @@ use porthole::teach::drill::Drill;
 use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
+use porthole_base::i18n::Lang;
 
 use super::*;
 use crate::support::share::{form, review, worker};

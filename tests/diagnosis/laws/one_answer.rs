@@ -1,8 +1,5 @@
 //! One answer: every output has the same state and headline, and no decision depends on the wording.
 
-use crate::support::share;
-use porthole::base::i18n::{Lang, Phrase};
-use porthole::base::placeholders::with_placeholders;
 use porthole::export::compose::assistant::{MIN_ASSISTANT_SIZE, Source, assistant_text};
 use porthole::export::compose::headlines::headlines;
 use porthole::export::compose::summary::summary;
@@ -10,10 +7,13 @@ use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole::{compose, json, markdown};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::placeholders::with_placeholders;
 use serde_json::Value;
 
 use super::*;
 use crate::support::program::{fed, out};
+use crate::support::share;
 
 /// Without punctuation, which Markdown escapes.
 fn letters(text: &str) -> String {

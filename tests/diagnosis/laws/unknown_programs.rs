@@ -1,12 +1,12 @@
 //! Unknown programs: an error that no entry knows is still quoted, beside the workload that fails with it and its last change.
 
-use crate::support::share;
-use porthole::base::i18n::Lang;
 use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
 use porthole::link::outgoing::contents::Scope;
+use porthole_base::i18n::Lang;
 
 use super::outages::{pod, table};
 use super::*;
+use crate::support::share;
 
 const POD: &str = "dock-5d8f7c6b94-x2x4z";
 

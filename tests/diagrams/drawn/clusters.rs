@@ -1,8 +1,5 @@
 //! Reports built by hand.
 
-use porthole::base::i18n::Phrase;
-use porthole::base::kind::Kind;
-use porthole::base::span::{Seen, Span};
 use porthole::diagnose::result::finding::{Confidence, Finding, Proof, Severity};
 use porthole::model::cluster::{Endpoint, Inference};
 use porthole::model::component::{Certainty, Placement, Recognised, Role};
@@ -12,6 +9,9 @@ use porthole::model::pod::{Container, Pod, Ratio, Restarts};
 use porthole::model::scope::{Listing, Reach};
 use porthole::model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum, Topology};
 use porthole::report::Report;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
 
 fn seen<T>(value: T) -> Seen<T> {
     Seen::new(value, Span::default())

@@ -1,8 +1,8 @@
 //! The JSON parser agrees with `serde_json`, whether the text arrives whole or in chunks.
 
-use porthole::base::tree::json::documents::{Documents, Step};
-use porthole::base::tree::json::{Filter, read, skip};
-use porthole::base::tree::{Sort, Tree, Value};
+use porthole_base::tree::json::documents::{Documents, Step};
+use porthole_base::tree::json::{Filter, read, skip};
+use porthole_base::tree::{Sort, Tree, Value};
 use proptest::prelude::*;
 use serde_json::{Map, Value as Json, json};
 

@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
-use porthole::base::tree::yaml::{Outcome, read};
-use porthole::base::tree::{Sort, Tree, Value};
+use porthole_base::tree::yaml::{Outcome, read};
+use porthole_base::tree::{Sort, Tree, Value};
 
 /// From `kubectl get nodes -o yaml` of a recorded cluster, with a scalar in every style added.
 pub const SAMPLE: &str = r#"apiVersion: v1

@@ -1,8 +1,9 @@
 //! Truncated, interrupted and very long YAML.
 
+use porthole_base::tree::yaml::Outcome;
+use porthole_base::tree::{Sort, Value};
+
 use super::support::*;
-use porthole::base::tree::yaml::Outcome;
-use porthole::base::tree::{Sort, Value};
 
 /// Every value with its path: the keys and positions that lead to it.
 fn leaves<'t>(value: Value<'t>, path: &str, out: &mut Vec<(String, Value<'t>)>) {

@@ -2,11 +2,12 @@
 
 use std::fmt::Write;
 
-use super::support::*;
-use porthole::base::tree::yaml::Outcome;
-use porthole::base::tree::{Sort, Value};
+use porthole_base::tree::yaml::Outcome;
+use porthole_base::tree::{Sort, Value};
 use proptest::prelude::*;
 use serde_json::Value as Json;
+
+use super::support::*;
 
 /// Whether the tree equals the reference value. The tree keeps numbers as text.
 fn same(value: Value<'_>, json: &Json) -> bool {

@@ -5,12 +5,11 @@ use std::ops::ControlFlow;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use zip::CompressionMethod::Deflated;
-use zip::write::{SimpleFileOptions, StreamWriter};
-
-use porthole::base::i18n::Lang;
 use porthole::ingest::origin::Origin;
 use porthole::ingest::unpack::{Limits, Packed, Refusal, Refused, unpack};
+use porthole_base::i18n::Lang;
+use zip::CompressionMethod::Deflated;
+use zip::write::{SimpleFileOptions, StreamWriter};
 /// An unpacked file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shown {

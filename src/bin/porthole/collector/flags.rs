@@ -1,6 +1,6 @@
 //! The options that choose the client, and kubectl's own options, which are passed on to it.
 
-use porthole::text;
+use porthole_base::text;
 
 use crate::flags::{Flag, Value, not_empty, set};
 

@@ -9,13 +9,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Duration;
 
-use porthole::base::i18n::Phrase;
 use porthole::collect::chain::kept_output;
 use porthole::collect::logs::is_absent;
 use porthole::collect::query::Query;
 use porthole::collect::transcript::Transcript;
 use porthole::export::clean::printable;
-use porthole::{phrase, redact};
+use porthole::redact;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
 use signal_hook::consts::{SIGINT, SIGTERM};
 
 use super::client::Client;

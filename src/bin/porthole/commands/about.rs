@@ -1,9 +1,9 @@
 //! `porthole help`, `porthole version` and `porthole licenses`.
 
-use porthole::base::i18n::Phrase;
 use porthole::export::about;
 use porthole::export::wrap::wrap;
-use porthole::text;
+use porthole_base::i18n::Phrase;
+use porthole_base::text;
 
 use super::{COMMANDS, Command, Operands, named};
 use crate::help;

@@ -1,8 +1,8 @@
 //! `porthole collect`, which is also what `kubectl porthole` runs.
 
-use porthole::base::i18n::Phrase;
 use porthole::export::clean::printable;
-use porthole::{phrase, text};
+use porthole_base::i18n::Phrase;
+use porthole_base::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::empty_session;

@@ -2,9 +2,9 @@
 
 use std::io::{self, IsTerminal};
 
-use porthole::base::i18n::Phrase;
 use porthole::ingest::link_format::Payload;
-use porthole::{phrase, text};
+use porthole_base::i18n::Phrase;
+use porthole_base::{phrase, text};
 
 use super::open::{open_payload, shared_payload, starts_drill};
 use super::{Command, EXIT_CODES, EXIT_FOUND, EXIT_NOT_KUBECTL, Operands, Table};

@@ -2,9 +2,6 @@
 
 use std::ffi::OsStr;
 
-use crate::share;
-use porthole::base::i18n::Phrase;
-use porthole::base::span::Span;
 use porthole::compare::compare;
 use porthole::compare::comparison::Comparison;
 use porthole::diagnose::recovery::outcome::Outcome;
@@ -18,7 +15,9 @@ use porthole::export::short_comparison::short_comparison;
 use porthole::link::outgoing::contents::Contents;
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::{phrase, text};
+use porthole_base::i18n::Phrase;
+use porthole_base::span::Span;
+use porthole_base::{phrase, text};
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::{analyze, apply_masks, session, warn_of_stops, warn_of_unused_masks};
@@ -26,6 +25,7 @@ use crate::flags::{COLOR, DISMISS, FAIL_ON, FORMAT, JSON, MASK, MAX_MEMORY, VERB
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json, print_report_text};
 use crate::report::check_dismissals;
+use crate::share;
 use crate::{FOUND, NOT_KUBECTL};
 
 pub const DIFF: Command = Command {

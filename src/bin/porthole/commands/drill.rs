@@ -4,8 +4,6 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, IsTerminal};
 use std::path::PathBuf;
 
-use crate::share;
-use porthole::base::i18n::{Lang, Phrase};
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;
 use porthole::link::outgoing::contents::Scope;
@@ -14,7 +12,8 @@ use porthole::teach::drill::Drill;
 use porthole::teach::drill::exercise::Exercise;
 use porthole::teach::drill::make::{self, make};
 use porthole::teach::drill::parcel::is_drill;
-use porthole::{phrase, text};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::{phrase, text};
 
 use super::open::{payload, shared_payload};
 use super::{Command, Operands, Table};
@@ -24,6 +23,7 @@ use crate::flags::{MASK, MAX_MEMORY, REVIEW};
 use crate::inputs;
 use crate::options::Options;
 use crate::output::print;
+use crate::share;
 
 const TERMINAL: &str = if cfg!(windows) { "CONIN$" } else { "/dev/tty" };
 

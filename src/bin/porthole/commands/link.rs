@@ -1,13 +1,13 @@
 //! `porthole link`: the fragment of a link, or the text that the link would carry.
 
-use porthole::base::i18n::{Phrase, thousands};
 use porthole::link::cover::MAX_NOTE_CHARS;
 use porthole::link::headline::with_headline;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::page_url::page_url;
 use porthole::link::review::review_text;
 use porthole::link::{COMFORTABLE, MOST};
-use porthole::{phrase, text};
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::{phrase, text};
 
 use super::{Command, PATHS};
 use crate::analysis::analyzed;

@@ -2,9 +2,9 @@
 
 use std::io;
 
-use porthole::base::i18n::Phrase;
 use porthole::link::outgoing::contents::Scope;
-use porthole::{phrase, text};
+use porthole_base::i18n::Phrase;
+use porthole_base::{phrase, text};
 
 use super::{Command, LARGEST_CLUSTER, PATHS};
 use crate::NOT_KUBECTL;

@@ -3,7 +3,6 @@
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
-use porthole::base::i18n::Phrase;
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::export::shared_comparison::second_side;
 use porthole::ingest::link_format::Payload;
@@ -16,7 +15,8 @@ use porthole::link::message::find_link;
 use porthole::link::notes::Notes;
 use porthole::session::Session;
 use porthole::teach::drill::parcel::is_drill;
-use porthole::{phrase, text};
+use porthole_base::i18n::Phrase;
+use porthole_base::{phrase, text};
 
 use super::diagnose::DIAGNOSE;
 use super::diff::print_comparison;

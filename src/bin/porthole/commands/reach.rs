@@ -1,12 +1,12 @@
 //! `porthole reach`: whether one workload can connect to another, hop by hop.
 
-use porthole::base::i18n::{Lang, Phrase};
-use porthole::base::span::Span;
 use porthole::diagnose::reach::{self, Hop, Outcome, Reach};
 use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
 use porthole::link::outgoing::Outgoing;
-use porthole::{phrase, text};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::span::Span;
+use porthole_base::{phrase, text};
 use serde_json::{Value, json};
 
 use super::{Command, EXIT_CODES, EXIT_NOT_KUBECTL, Operands, Table};

@@ -2,8 +2,8 @@
 
 use clap::{Arg, ArgAction, ValueEnum, ValueHint};
 use clap_complete::Shell;
-use porthole::base::i18n::{Lang, Phrase};
-use porthole::{phrase, text};
+use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::{phrase, text};
 
 use super::{COMMANDS, Command, Operands, diagnose};
 use crate::flags::{COMMON, Flag, VERSION, Value};

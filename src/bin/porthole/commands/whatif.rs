@@ -1,13 +1,12 @@
 //! `porthole whatif`: the single points of failure, or the effects of a given failure.
 
-use crate::share;
-use porthole::base::i18n::Phrase;
 use porthole::export::whatif;
 use porthole::link::outgoing::Outgoing;
-use porthole::text;
 use porthole::whatif::course;
 use porthole::whatif::failure::read;
 use porthole::whatif::ranking::single_points;
+use porthole_base::i18n::Phrase;
+use porthole_base::text;
 
 use super::{Command, LARGEST_CLUSTER, PATHS, Table};
 use crate::NOT_KUBECTL;
@@ -15,6 +14,7 @@ use crate::analysis::analyzed;
 use crate::flags::{COLOR, FORMAT, IF, JSON, MASK, MAX_MEMORY};
 use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
+use crate::share;
 
 pub const WHATIF: Command = Command {
     name: "whatif",

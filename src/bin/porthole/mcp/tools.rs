@@ -1,6 +1,5 @@
 //! The tools of the MCP server. Their descriptions and errors are for a model, and are in English only.
 
-use porthole::base::kind::Kind;
 use porthole::diagnose::reach::reach;
 use porthole::explain::find::find;
 use porthole::export::clean::printable;
@@ -13,6 +12,7 @@ use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole::model::object_ref::ObjectRef;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_base::kind::Kind;
 use serde_json::{Map, Value, json};
 
 use crate::commands::reach::blocks as reach_blocks;

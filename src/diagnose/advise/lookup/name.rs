@@ -1,7 +1,8 @@
 //! Looks up the name of an object, a key or a host.
 
-use crate::base::span::Span;
-use crate::base::strings::without_generated;
+use porthole_base::span::Span;
+use porthole_base::strings::without_generated;
+
 use crate::catalogue::mention::missing;
 use crate::catalogue::schema::{Role, Speaker};
 use crate::catalogue::target::PORTS;

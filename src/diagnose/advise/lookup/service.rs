@@ -1,6 +1,7 @@
 //! Examines the Service or pod that a failing call or probe goes to: its ports, what it selects, and its traffic policy.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::connection::Failure;
 use crate::catalogue::target::Target;
 use crate::diagnose::advise::settled::Settled;

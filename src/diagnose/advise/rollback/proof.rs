@@ -1,8 +1,9 @@
 //! What the text must show before a rollback is printed: its target worked, can still start, and can still read the data.
 
-use crate::base::kind::Kind;
-use crate::base::strings::mentions_migration;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::strings::mentions_migration;
+use porthole_base::time::Stamp;
+
 use crate::diagnose::read::Input;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;

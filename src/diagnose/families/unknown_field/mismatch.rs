@@ -1,6 +1,7 @@
 //! Compares a manifest with the schema of its kind.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::facts::api_fields::{Shape, Type};
 use crate::model::spec::{Content, Node, is_placeholder};
 

@@ -1,6 +1,7 @@
 //! Providers that serve the whole cluster, of which one working replica is enough, and groups that need a majority.
 
-use crate::base::strings::without_ordinal;
+use porthole_base::strings::without_ordinal;
+
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::dns::{lookup_failed, servers};
 use crate::diagnose::join::dependants::{Providers, Shared};

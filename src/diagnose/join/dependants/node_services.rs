@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::families::service_log::{Duty, duty};
 use crate::diagnose::join::dependants::Providers;
 use crate::diagnose::join::dependants::cluster_wide::waits_for_node;

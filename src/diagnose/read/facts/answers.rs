@@ -1,7 +1,8 @@
 //! The facts that the output of a cause's check settles. Each is `None` until that output is pasted.
 
-use crate::base::kind::{Kind, stem_of};
-use crate::base::strings::contains_word;
+use porthole_base::kind::{Kind, stem_of};
+use porthole_base::strings::contains_word;
+
 use crate::catalogue::level::Level;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::{SourceId, Span};
-use crate::base::strings::same_but_for_digits;
+use porthole_base::span::{SourceId, Span};
+use porthole_base::strings::same_but_for_digits;
+
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::Request;
 use crate::diagnose::read::Message;

@@ -1,6 +1,7 @@
 //! Whether a recurring error is background: it is much rarer than the requests that succeed at the same time.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::diagnose::read::standing::ready::is_known_failure;
 use crate::diagnose::read::standing::requests::serving;
 use crate::diagnose::read::{Input, Message};

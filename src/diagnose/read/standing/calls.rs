@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Site, Speaker};
 use crate::diagnose::read::Message;

@@ -2,8 +2,9 @@
 //!
 //! State refutes only the claim that it contradicts: endpoints refute "no endpoints", and never a failing call.
 
-use crate::base::kind::Kind;
-use crate::base::strings::contains_word;
+use porthole_base::kind::Kind;
+use porthole_base::strings::contains_word;
+
 use crate::catalogue::chain::Chain;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::{Resolution, object_of_log};

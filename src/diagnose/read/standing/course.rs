@@ -2,8 +2,9 @@
 //!
 //! "Over" needs a positive sign. The order of the lines is always there; times refine it, and none is required.
 
-use crate::base::span::Span;
-use crate::base::time::{Clock, Stamp};
+use porthole_base::span::Span;
+use porthole_base::time::{Clock, Stamp};
+
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::read::standing::{MIN_REPEATS, RECENT_SECS};
 use crate::model::cluster::Cluster;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::DRAIN_DONE;
 use crate::model::statement::Statement;

@@ -1,8 +1,9 @@
 //! Whether an event is still true, by later events of its object and by the object's state.
 
-use crate::base::kind::Kind;
-use crate::base::pod_status::PodState;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::pod_status::PodState;
+use porthole_base::span::Span;
+
 use crate::catalogue::container_start::{Setback, setback};
 use crate::catalogue::said::Said;
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};

@@ -1,8 +1,9 @@
 //! Whether the lines of a log fact are still true, by what follows them in the log and by the state of their object.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
-use crate::base::strings::{split_last_part, without_minute};
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+use porthole_base::strings::{split_last_part, without_minute};
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entries::entry;
 use crate::catalogue::entry::Harm;

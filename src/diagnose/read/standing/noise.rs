@@ -4,7 +4,8 @@ use std::borrow::Cow;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::catalogue::entries::entry;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::Role;

@@ -4,8 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::failure::may_be_error;
-use crate::base::time::{Clock, Stamp};
+use porthole_base::failure::may_be_error;
+use porthole_base::time::{Clock, Stamp};
+
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Role, Site, Speaker};

@@ -3,10 +3,11 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
-use crate::base::order::{SharedSort, equal_range};
-use crate::base::strings::hash_of;
-use crate::base::time::{Clock, Stamp};
+use porthole_base::kind::Kind;
+use porthole_base::order::{SharedSort, equal_range};
+use porthole_base::strings::hash_of;
+use porthole_base::time::{Clock, Stamp};
+
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::{add_callees, calls_of};
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, age, course};

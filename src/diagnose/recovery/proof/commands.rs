@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::command_line::CommandLine;
-use crate::base::order::Set;
-use crate::base::span::Span;
+use porthole_base::command_line::CommandLine;
+use porthole_base::order::Set;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::proof::logs::is_complaint;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};

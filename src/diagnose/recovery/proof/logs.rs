@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
-use crate::base::strings::template_of;
-use crate::base::time::Clock;
+use porthole_base::span::Span;
+use porthole_base::strings::template_of;
+use porthole_base::time::Clock;
+
 use crate::catalogue::entries::entry;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::prelude::*;

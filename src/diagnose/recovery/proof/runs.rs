@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::span::Span;
-use crate::base::strings::{is_generated, scheduled_run, split_last_part};
-use crate::base::time::{Stamp, parse_age};
+use porthole_base::span::Span;
+use porthole_base::strings::{is_generated, scheduled_run, split_last_part};
+use porthole_base::time::{Stamp, parse_age};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::texts::recovery_proof as texts;

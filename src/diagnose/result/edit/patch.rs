@@ -1,6 +1,7 @@
 //! An edit as a kubectl command that applies it to the live object.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::diagnose::command::Command;
 use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::result::edit::{Change, Edit};

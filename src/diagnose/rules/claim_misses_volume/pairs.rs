@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::time::DAY_SECS;
+
 use super::difference::{Difference, class_field, differences, volume_name};
-use crate::base::time::DAY_SECS;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::model::graph::is_similar;

@@ -3,8 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::strings::truncate;
+
 use super::{is_istio, show};
-use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_istio_host_not_in_gateway_credential as texts;

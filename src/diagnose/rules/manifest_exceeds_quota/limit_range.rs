@@ -1,7 +1,8 @@
 //! A workload against a `LimitRange`. Source: kubernetes/kubernetes plugin/pkg/admission/limitranger.
 
+use porthole_base::strings::truncate;
+
 use super::resources::{Workload, items, quantity};
-use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_exceeds_quota_limit_range as texts;

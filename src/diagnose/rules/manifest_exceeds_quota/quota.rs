@@ -1,8 +1,9 @@
 //! Workloads against a `ResourceQuota`. Source: kubernetes/kubernetes pkg/quota/v1/evaluator/core/pods.go.
 
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use super::resources::{Workload, quantity};
-use crate::base::span::Span;
-use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_exceeds_quota_quota as texts;

@@ -1,7 +1,8 @@
 //! The controls of the Pod Security Standards. Source: k8s.io/pod-security-admission, policy/check_*.go.
 
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_pod_security_controls as texts;
 use crate::model::spec::Node;

@@ -1,6 +1,7 @@
 //! One reason to refuse an object, and the wordings that several checks share.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_fault as texts;
 use crate::model::graph::edit_distance;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::strings::truncate;
+
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::Scope::{Container, LabelSelector, NodeTerm, PodSpec, Probe};
-use crate::base::strings::truncate;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_pods as texts;
 use crate::model::graph::closest;

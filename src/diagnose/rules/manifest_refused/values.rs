@@ -1,10 +1,11 @@
 //! Fields whose value is refused whatever the other fields say.
 
+use porthole_base::strings::truncate;
+
 use self::Allowed::{Base64, Between, Keys, NodePort, OneOf, Written};
 use super::fault::{Fault, shown};
 use super::formats::Format::{self, Cidr, DataKey, DnsLabel, DnsName, Host, LabelKey, LabelValue, PortName, Quantity, Schedule};
 use super::scope::Scope::{self, Claim, Container, LabelSelector, Metadata, NodeTerm, Of, Peer, PodSpec, Probe};
-use crate::base::strings::truncate;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_values as texts;
 use crate::model::graph::closest;

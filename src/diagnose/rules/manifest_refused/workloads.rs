@@ -1,8 +1,9 @@
 //! Fields of a controller or an autoscaler that contradict each other.
 
+use porthole_base::strings::truncate;
+
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::{CONTROLLERS, Scope, is_among};
-use crate::base::strings::truncate;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_workloads as texts;
 use crate::model::spec::{Content, Node, Selector};

@@ -1,6 +1,7 @@
 //! The permission that a kubectl command needs. Source: kubernetes.io, "Authorization", request verbs.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::spec::{Node, is_placeholder};
 
 /// Flags whose value may be the next word.

@@ -1,6 +1,7 @@
 //! Finds the kubectl commands that a container runs, directly or in a shell script.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::spec::Node;
 
 /// Words of the shell that may precede a command.

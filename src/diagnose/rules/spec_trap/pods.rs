@@ -1,8 +1,9 @@
 //! Traps in the specification of a pod.
 //! Sources: kubernetes.io, "Resource Management for Pods and Containers", "DNS for Services and Pods" and "Volumes".
 
+use porthole_base::span::Span;
+
 use super::trap::{Site, Trap};
-use crate::base::span::Span;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_spec_trap_pods as texts;
 use crate::model::graph::Relation;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Text;
-use crate::base::span::Span;
+use porthole_base::i18n::Text;
+use porthole_base::span::Span;
+
 use crate::diagnose::prelude::*;
 use crate::model::spec::Node;
 

@@ -1,12 +1,13 @@
 //! The containers of a pod or of a workload's template.
 
-use crate::base::i18n::{Phrase, Text, thousands};
-use crate::base::pod_status::PodState;
+use porthole_base::i18n::{Phrase, Text, thousands};
+use porthole_base::pod_status::PodState;
+use porthole_base::{phrase, text};
+
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::facts::{below, pair, seen};
 use crate::model::pod::Container;
 use crate::model::spec::{ContainerPort, Node, Spec};
-use crate::{phrase, text};
 
 const IMAGE: Text = text!("Image", "镜像");
 const REQUESTS: Text = text!("Requests", "资源请求");

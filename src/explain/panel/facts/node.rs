@@ -1,11 +1,12 @@
 //! The facts of a node.
 
+use porthole_base::text;
+
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{conditions, labels, list, pair, pod_list, records, seen};
 use crate::model::node::Node;
 use crate::model::quantity::{format_quantity, milli};
-use crate::text;
 
 /// Adds the facts, events, logs and sources of a node.
 pub fn add(draft: &mut Draft<'_>, node: &Node) {

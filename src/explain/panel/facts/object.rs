@@ -1,7 +1,9 @@
 //! The facts of a workload, a Service or any other object, whether live or from a manifest.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{containers, list, namespace_link, pair, pod_list, readiness, records, relations, seen};
@@ -13,7 +15,6 @@ use crate::model::query::pods::pod_status;
 use crate::model::query::replicas::{pods_behind, shown_selector};
 use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::spec::{Node, Selector, ServicePort, Spec};
-use crate::{phrase, text};
 
 /// Fields that any kind may have, by their name in the API and their path.
 const FIELDS: [(&str, &str); 12] = [

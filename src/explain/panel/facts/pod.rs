@@ -1,7 +1,9 @@
 //! The facts of a pod.
 
-use crate::base::i18n::thousands;
-use crate::base::kind::Kind;
+use porthole_base::i18n::thousands;
+use porthole_base::kind::Kind;
+use porthole_base::text;
+
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{
@@ -13,7 +15,6 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
-use crate::text;
 
 /// Adds the facts, events, logs and sources of a pod. `node` is the name of its node, if known.
 pub fn add(draft: &mut Draft<'_>, pod: &Pod, node: Option<&str>) {
@@ -40,7 +41,7 @@ pub fn add(draft: &mut Draft<'_>, pod: &Pod, node: Option<&str>) {
     let tone = pod_tone(cluster, pod);
     let status = pod.ready.as_ref().filter(|_| !is_over).map(|count| {
         let (ready, all) = (count.value.ready, count.value.total);
-        let text = crate::phrase!("{ready}/{all} containers ready", "{ready}/{all} 个容器就绪", ready = ready, all = all);
+        let text = porthole_base::phrase!("{ready}/{all} containers ready", "{ready}/{all} 个容器就绪", ready = ready, all = all);
         Value { text, ..readiness(ready.into(), all.into()) }
     });
     let inspection = draft.inspection();

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Phrase, thousands};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+
 use crate::explain::inspection::{EventRow, Excerpt};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;

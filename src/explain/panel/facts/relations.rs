@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
@@ -11,7 +13,6 @@ use crate::explain::panel::sentences;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
-use crate::{phrase, text};
 
 /// Maximum number of Services suggested for "Can it reach …?".
 const MAX_TARGETS: usize = 200;

@@ -1,10 +1,12 @@
 //! The containers of the drawn pod, each with its state and its settings.
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::order::SharedSort;
-use crate::base::pod_status::PodState;
-use crate::base::span::Seen;
-use crate::base::time::age;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::order::SharedSort;
+use porthole_base::pod_status::PodState;
+use porthole_base::span::Seen;
+use porthole_base::time::age;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::families::probes::budget_of;
 use crate::explain::incident::State;
 use crate::explain::incident::stage::Stage;
@@ -21,7 +23,6 @@ use crate::model::probe::without_thresholds;
 use crate::model::quantity::milli;
 use crate::model::query::pods::pod_status;
 use crate::model::spec::{ContainerPort, Node};
-use crate::{phrase, text};
 
 pub(super) const LAST_RUN: Text = text!("Last run", "上次运行");
 const MAX_CONTAINERS: usize = 30;

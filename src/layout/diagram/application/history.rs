@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
-use crate::base::strings::shorten;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::strings::shorten;
+
 use crate::explain::incident::start::sources;
 use crate::explain::words::ago;
 use crate::layout::diagram::application::panel::Panel;
@@ -12,7 +14,6 @@ use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::scene::{Setting, Symbol};
 use crate::model::statement::{Carrier, Statement};
-use crate::phrase;
 
 const MAX_LINES: usize = 7;
 const MAX_LINE_BYTES: usize = 260;

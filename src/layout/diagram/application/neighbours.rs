@@ -1,7 +1,9 @@
 //! What leads to the drawn pod, and what it needs.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::explain::incident::dependencies::missing;
 use crate::layout::diagram::application::containers::{cannot_pull, containers};
 use crate::layout::diagram::application::panel::Panel;
@@ -22,7 +24,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::rollout::{Rollouts, revision_of};
 use crate::model::spec::{Node, Selector};
-use crate::phrase;
 
 const MAX_REVISIONS: usize = 3;
 const MAX_CHANGES: usize = 2;

@@ -1,6 +1,7 @@
 //! A card with settings, and a column of them.
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{PAD, group};

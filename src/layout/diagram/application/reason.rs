@@ -1,5 +1,7 @@
 //! Shows why the cause fails on the other levels: on its card, or in a band if it has none.
 
+use porthole_base::phrase;
+
 use crate::diagnose::result::finding::Finding;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -12,7 +14,6 @@ use crate::layout::diagram::map::inventory::{Inventory, Item};
 use crate::layout::geometry::Rect;
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Health, Setting, Shape};
-use crate::phrase;
 
 const MAX_SETTINGS: usize = 3;
 

@@ -2,8 +2,10 @@
 
 use std::cmp::Reverse;
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::families::pending::{counts, deciding_reason};
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason};
 use crate::layout::diagram::application::neighbours::wire;
@@ -16,7 +18,6 @@ use crate::layout::scene::{Figure, Health, Setting, Symbol};
 use crate::model::pod::Pod;
 use crate::model::quantity::format_quantity;
 use crate::model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
-use crate::phrase;
 
 const MAX_NODES: usize = 4;
 

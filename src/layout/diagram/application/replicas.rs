@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::order::SharedSort;
-use crate::base::time::age;
+use porthole_base::i18n::Phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::time::age;
+
 use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
@@ -19,7 +21,6 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::list_names;
 use crate::model::rollout::Rollouts;
 use crate::model::traffic::Answered;
-use crate::phrase;
 
 const MAX_REQUESTS: usize = 40;
 const MAX_DIFFERENCES: usize = 5;

@@ -2,9 +2,11 @@
 
 use std::borrow::Cow;
 
-use crate::base::i18n::Text;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::i18n::Text;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::read::scheduler::{Refusal, refusal};
 use crate::explain::incident::State;
 use crate::explain::incident::stage::{Stage, failed_stage};
@@ -20,7 +22,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::statement::{Carrier, Statement};
-use crate::phrase;
 
 /// A finding can quote thousands of lines.
 const MAX_LINES: usize = 12;

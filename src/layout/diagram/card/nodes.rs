@@ -1,7 +1,9 @@
 //! The cards of a node, of its kubelet, and of the control plane's components on it.
 
-use crate::base::kind::Kind;
-use crate::base::order::Set;
+use porthole_base::kind::Kind;
+use porthole_base::order::Set;
+use porthole_base::text;
+
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pod;
@@ -21,7 +23,6 @@ use crate::model::part::PartId;
 use crate::model::records::record;
 use crate::model::topology::{ControlPlaneNode, Presence};
 use crate::report::Report;
-use crate::text;
 
 /// Every node that the text lists, that a pod runs on, or that has a fault.
 pub(in crate::layout::diagram) fn names(report: &Report) -> Set<String> {

@@ -2,6 +2,8 @@
 
 use std::cmp::Reverse;
 
+use porthole_base::phrase;
+
 use crate::layout::diagram::card::{MAX_DOTS, ObjectCard};
 use crate::layout::diagram::chips::words;
 use crate::layout::health::{Ranked, Readiness, is_serving, pod_health, pods_ready};
@@ -9,7 +11,6 @@ use crate::layout::scene::{Caption, Symbol};
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
-use crate::phrase;
 
 /// The caller lists the objects, because a workload can have thousands of pods.
 pub(in crate::layout::diagram) fn of_pods(report: &Ranked<'_>, id: PartId, name: Caption, symbol: Symbol, pods: &[&Pod]) -> ObjectCard {

@@ -1,13 +1,14 @@
 //! Why a card is red or amber, where neither its pods nor their count show it.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Symbol};
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 
 /// The objects of a card are sorted so that the first ones have its findings.
 const MAX_OBJECTS: usize = 24;

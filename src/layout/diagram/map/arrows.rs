@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
@@ -16,7 +18,6 @@ use crate::layout::site::Site;
 use crate::model::graph::{Break, Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::phrase;
 
 /// More or longer labels would hide the arrows of a route.
 const MAX_LABELLED_ARROWS: usize = 12;

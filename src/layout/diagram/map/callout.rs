@@ -1,6 +1,8 @@
 //! Describes both ends of a broken reference: what it expects, and what exists instead.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
+
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::scene::Caption;
@@ -8,7 +10,6 @@ use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Reference, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
-use crate::text;
 
 /// Two labels, each followed by its value, for the first broken reference that one of the `holders` has.
 pub(super) fn callout<'a>(cluster: &Cluster, focus: &Focus<'_>, holders: impl Iterator<Item = &'a ObjectRef>) -> Option<Vec<Caption>> {

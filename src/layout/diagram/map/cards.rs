@@ -3,7 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pods;
 use crate::layout::diagram::chips::words;
@@ -22,7 +24,6 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 use crate::model::records::record_of_pod;
 use crate::model::spec::Form;
-use crate::phrase;
 
 /// A workload's card lists this many pods, the least healthy first.
 const MAX_PODS: usize = 500;

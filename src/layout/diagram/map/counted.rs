@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::group;
 use crate::layout::diagram::map::cards::pods_of;

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::nodes::missing_pod;
@@ -20,7 +22,6 @@ use crate::layout::site::Site;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::topology::Presence;
-use crate::phrase;
 
 /// Maximum number of cards for the objects of other incidents.
 const MAX_OTHER_FAULTS: usize = 200;

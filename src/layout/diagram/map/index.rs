@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use crate::base::order::equal_range;
+use porthole_base::order::equal_range;
+
 use crate::layout::diagram::card::ObjectCard;
 use crate::model::object_ref::ObjectRef;
 

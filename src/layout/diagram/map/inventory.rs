@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::arrows::Arrow;

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::explain::components::peer;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
@@ -12,7 +14,6 @@ use crate::layout::diagram::wires::Wire;
 use crate::layout::scene::{Health, Symbol};
 use crate::model::part::PartId;
 use crate::model::records::record;
-use crate::phrase;
 
 pub(super) const API_SERVER: &str = "kube-apiserver";
 /// With more workloads for one record, the record does not say which of them is called.

@@ -1,5 +1,7 @@
 //! Draws a namespace or a product as a panel with its map.
 
+use porthole_base::{phrase, text};
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -11,7 +13,6 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::health::Readiness;
 use crate::layout::scene::{Caption, Edge, Health, Shape};
 use crate::model::part::PartId;
-use crate::{phrase, text};
 
 /// How many pods of these cards are ready, or else how many workloads they are.
 pub(super) fn summary<'a>(items: impl Iterator<Item = &'a Item> + Clone) -> Option<Caption> {

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::phrase;
+
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::inventory::Inventory;
 use crate::layout::health::Ranked;
 use crate::layout::scene::Health;
 use crate::model::part::PartId;
 use crate::model::spec::{Selector, Spec};
-use crate::phrase;
 
 /// A selector that matches more workloads names a group, not a caller.
 const MAX_MATCHES: usize = 2;

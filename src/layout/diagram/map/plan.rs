@@ -1,6 +1,7 @@
 //! The geometry of one namespace's map: equal cards in shared columns, and the frame around those that belong to it.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+
 use crate::layout::diagram::chips::{GAP, PAD, column_width, per_row};
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::diagram::map::selection::Selection;

@@ -3,7 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
@@ -12,7 +14,6 @@ use crate::layout::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::layout::diagram::map::names;
 use crate::layout::diagram::map::shared::Shared;
 use crate::layout::scene::{Drawn, Health, Symbol};
-use crate::phrase;
 
 /// This many victims with a shared target become a group.
 const MIN_WITH_TARGET: usize = 4;

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::cards::object;
@@ -16,7 +18,6 @@ use crate::layout::traffic::ports::{exposure, node_ports, ports};
 use crate::model::cluster::Other;
 use crate::model::part::PartId;
 use crate::model::query::services::is_external_name;
-use crate::phrase;
 
 /// Endings that only repeat the kind of an object.
 const SERVICE_ENDINGS: [&str; 4] = ["-service", "-svc", "-srv", "-headless"];

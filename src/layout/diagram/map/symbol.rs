@@ -1,6 +1,7 @@
 //! Chooses the icon of a card.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::layout::scene::Symbol;
 use crate::layout::traffic::routes::is_way_in;
 use crate::model::identity::stores::{DATABASES, QUEUES, names_store};

@@ -1,13 +1,14 @@
 //! The map of a namespace without arrows: its cards in titled columns, from the entry to the data.
 
-use crate::base::i18n::Text;
+use porthole_base::i18n::Text;
+use porthole_base::text;
+
 use crate::layout::diagram::chips::column_width;
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::layered::{Drawing, Tier};
 use crate::layout::scene::Symbol;
 use crate::model::component::Role;
-use crate::text;
 
 const TITLES: [Text; 4] = [text!("Entry", "入口"), text!("Front end", "前端"), text!("Workloads", "工作负载"), text!("Data", "数据")];
 /// The last words of the names of front ends.

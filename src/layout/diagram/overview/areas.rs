@@ -3,8 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Text;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Text;
+use porthole_base::order::SharedSort;
+use porthole_base::{phrase, text};
+
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
@@ -17,7 +19,6 @@ use crate::model::part::{PartId, Section};
 use crate::model::product::Product;
 use crate::model::products::product;
 use crate::model::records::{drawn_role, naming_record, record};
-use crate::{phrase, text};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::layout::diagram) enum Place {

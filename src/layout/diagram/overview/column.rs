@@ -1,5 +1,7 @@
 //! The areas beside the control plane and the namespaces.
 
+use porthole_base::text;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -11,7 +13,6 @@ use crate::layout::diagram::overview::{fold, known, middle};
 use crate::layout::diagram::wires::Wire;
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Face, Head, Shape};
-use crate::text;
 
 const TITLE: f32 = 21.0;
 /// A straight arrow needs this much common height at both ends.

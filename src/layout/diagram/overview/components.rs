@@ -1,6 +1,8 @@
 //! The control plane on the cluster level: its four components, and who runs them.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::{phrase, text};
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -17,7 +19,6 @@ use crate::model::hosting::{Hosting, hosting};
 use crate::model::part::{PartId, Section};
 use crate::model::records::record;
 use crate::report::Report;
-use crate::{phrase, text};
 
 const MAX_WIDTH: f32 = 250.0;
 /// In a narrower band, etcd gets a row of its own.

@@ -1,5 +1,7 @@
 //! The nodes on the cluster level.
 
+use porthole_base::phrase;
+
 use crate::layout::card::Card;
 use crate::layout::diagram::Survey;
 use crate::layout::diagram::card::ObjectCard;
@@ -16,7 +18,6 @@ use crate::model::part::PartId;
 use crate::model::product::Product;
 use crate::model::quantity::format_quantity;
 use crate::model::query::node_fit::allocatable;
-use crate::phrase;
 
 /// No room shows more nodes, so the pods of the others are not counted.
 const MAX_DETAILED: usize = 120;

@@ -3,7 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::order::SharedSort;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -20,7 +22,6 @@ use crate::layout::scene::{Caption, Drawn, Face, Health, Shape, Symbol};
 use crate::model::application::is_system_namespace;
 use crate::model::cluster::Cluster;
 use crate::model::product::Product;
-use crate::phrase;
 
 /// Only the first namespaces can show their workloads, and each only its first.
 pub(super) const MAX_LISTED: usize = 24;

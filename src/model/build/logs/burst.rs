@@ -1,8 +1,9 @@
 //! Errors on consecutive lines. The first often gives the reason, and the last only a summary.
 
-use crate::base::span::{Seen, Span};
-use crate::base::strings::{hash_of, same_but_for_digits};
-use crate::base::time::Clock;
+use porthole_base::span::{Seen, Span};
+use porthole_base::strings::{hash_of, same_but_for_digits};
+use porthole_base::time::Clock;
+
 use crate::parse::record::{Level, LogLine};
 
 /// More lines are a log of nothing but errors.

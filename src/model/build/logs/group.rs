@@ -1,8 +1,9 @@
 //! The lines of one log with the same meaning. Errors without a known meaning are counted by their template.
 
-use crate::base::failure::{Strength, has_phrase};
-use crate::base::strings::is_variant;
-use crate::base::time::Clock;
+use porthole_base::failure::{Strength, has_phrase};
+use porthole_base::strings::is_variant;
+use porthole_base::time::Clock;
+
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Series;

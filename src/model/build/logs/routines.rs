@@ -3,10 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::base::order::SharedSort;
-use crate::base::span::{Seen, Span};
-use crate::base::strings::{hash_of, template_of};
-use crate::base::time::Clock;
+use porthole_base::order::SharedSort;
+use porthole_base::span::{Seen, Span};
+use porthole_base::strings::{hash_of, template_of};
+use porthole_base::time::Clock;
+
 use crate::model::build::logs::group::Group;
 use crate::model::provenance::{Activity, LineKind};
 

@@ -1,7 +1,8 @@
 //! Tasks that a log starts and finishes in pairs, until they only start.
 
-use crate::base::span::Span;
-use crate::base::strings::template_of;
+use porthole_base::span::Span;
+use porthole_base::strings::template_of;
+
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Stall;
 

@@ -1,8 +1,9 @@
 //! The addresses in the description of Endpoints or an `EndpointSlice`, by API path. Source: kubectl's `describeEndpoints` and
 //! `describeEndpointSliceV1`.
 
-use crate::base::order::Map;
-use crate::base::span::Seen;
+use porthole_base::order::Map;
+use porthole_base::span::Seen;
+
 use crate::parse::outline::{Field, find};
 
 /// The label with which a slice names its Service.

@@ -13,11 +13,12 @@ mod settings;
 #[cfg(test)]
 mod tests;
 
+use porthole_base::kind::Kind;
+use porthole_base::strings::MASK;
+
 pub(in crate::model::build) use self::labels::{pairs, selector};
 use self::nodes::{copied, group, known, list, map, text};
 pub(super) use self::pod::template;
-use crate::base::kind::Kind;
-use crate::base::strings::MASK;
 use crate::model::spec::Node;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;

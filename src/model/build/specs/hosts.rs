@@ -3,9 +3,9 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
 use crate::model::graph::Address;
 use crate::model::spec::{Fingerprint, Node, Spec};
 use crate::redact;

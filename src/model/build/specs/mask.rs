@@ -1,8 +1,9 @@
 //! Masks the secrets in a [`Spec`] by the same rules as in every other part of the model.
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+
 use crate::model::spec::{Content, Fingerprint, Node, Spec};
 use crate::redact;
 use crate::redact::arguments::Arguments;

@@ -1,8 +1,9 @@
 //! YAML or JSON → [`Spec`].
 
-use crate::base::kind::Kind;
-use crate::base::strings::truncate;
-use crate::base::tree::{Sort, Value};
+use porthole_base::kind::Kind;
+use porthole_base::strings::truncate;
+use porthole_base::tree::{Sort, Value};
+
 use crate::model::graph::Address;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Form, Node, Spec};

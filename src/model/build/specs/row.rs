@@ -1,7 +1,8 @@
 //! The row of a table → [`Spec`]. Columns print their values as descriptions do, so they are read as the fields of one.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::model::build::specs::described::nodes::{group, map};
 use crate::model::build::specs::described::{self, pairs, selector};
 use crate::model::cluster::Other;

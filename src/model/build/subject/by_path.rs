@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::strings::{is_generated, without_generated};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::strings::{is_generated, without_generated};
+
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
 use crate::model::object_ref::ObjectRef;

@@ -1,8 +1,9 @@
 //! Finds the object of output copied without its name, such as the `Events:` of a description or the state of a container: by names in the
 //! text, or because only one pod fits. Otherwise a placeholder is used, as in the usage of kubectl (`kubectl logs POD`).
 
-use crate::base::kind::Kind;
-use crate::base::pod_status::PodState;
+use porthole_base::kind::Kind;
+use porthole_base::pod_status::PodState;
+
 use crate::model::build::events::{failed_creator, scheduled_pod};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;

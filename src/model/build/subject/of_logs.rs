@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::pod_status::PodState;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::pod_status::PodState;
+use porthole_base::span::Span;
+
 use crate::catalogue::OWN_SHELL;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::specs::printed_selector;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;
 use crate::model::graph::calls::outside::is_store;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::kind::Kind;
-use crate::base::span::{Seen, Span};
+use porthole_base::kind::Kind;
+use porthole_base::span::{Seen, Span};
+
 use crate::parse::cell::is_name;
 use crate::parse::format::Sink;
 use crate::parse::formats::alerts::Alert;

@@ -1,8 +1,9 @@
 //! The body of Alertmanager's webhook, and the responses of its API and of Prometheus.
 
-use crate::base::span::Span;
-use crate::base::tree::json::{Filter, read};
-use crate::base::tree::{Tree, Value};
+use porthole_base::span::Span;
+use porthole_base::tree::json::{Filter, read};
+use porthole_base::tree::{Tree, Value};
+
 use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Part, Reading, Sink};

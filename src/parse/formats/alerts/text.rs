@@ -1,6 +1,7 @@
 //! Alerts as Alertmanager and Grafana write them for people: an optional title, then one label or annotation on each line.
 
-use crate::base::span::{Seen, Span};
+use porthole_base::span::{Seen, Span};
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Part, Reading, Sink};
 use crate::parse::formats::alerts::fields::{DESCRIPTIONS, Fields, NAME, OBJECTS};

@@ -10,7 +10,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::parse::cell::is_name;
 use crate::parse::record::LogOf;
 use crate::parse::stated::Stated;

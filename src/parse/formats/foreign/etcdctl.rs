@@ -6,7 +6,8 @@
 //! | https://10.0.0.12:2379 |  false | 5.0s | context deadline exceeded |
 //! ```
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::parse::stated::Stated;
 
 /// A failed health check, as etcdctl prints it without `--write-out`.

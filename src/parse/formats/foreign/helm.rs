@@ -9,7 +9,8 @@
 
 use std::rc::Rc;
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part, Reading, Sink};
 use crate::parse::kubectl_command::{KubectlCommand, plural};

@@ -2,8 +2,9 @@
 
 use core::net::IpAddr;
 
-use crate::base::command_line::without_pod_kind;
-use crate::base::span::{Seen, Span};
+use porthole_base::command_line::without_pod_kind;
+use porthole_base::span::{Seen, Span};
+
 use crate::parse::format::{Context, Sink};
 use crate::parse::record::{LogOf, Record};
 

@@ -1,6 +1,6 @@
 //! The output of `nslookup`, which prints an error for each search domain that it tries before the one that answers.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
 
 /// The errors of one lookup, held back until it is known whether it was answered.
 #[derive(Default)]

@@ -1,6 +1,7 @@
 //! Installers all report the same three things in different frames: a command, its host and its output.
 
-use crate::base::strings::truncate;
+use porthole_base::strings::truncate;
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::{Circumstances, find};
 use crate::ingest::clean::ANSIBLE_FATAL;

@@ -1,8 +1,9 @@
 //! Turns one line of a log into records: a request, an error, or a sign of normal work.
 
-use crate::base::failure::{begins_with_failure, may_be_error};
-use crate::base::span::Span;
-use crate::base::time::Clock;
+use porthole_base::failure::{begins_with_failure, may_be_error};
+use porthole_base::span::Span;
+use porthole_base::time::Clock;
+
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::entries::entry;
 use crate::catalogue::schema::{Role, Tag};

@@ -1,8 +1,9 @@
 //! The mistakes that make YAML invalid, and their wording. It names keys but never values, which may be secret.
 
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use super::line::without_comment;
-use crate::base::i18n::Phrase;
-use crate::phrase;
 
 /// Common fields. Without a colon, other words in lower case may be prose.
 const FIELDS: &str = "affinity annotations app args backend command containers cpu data effect egress env exec from host hosts http image \

@@ -1,8 +1,9 @@
 //! Checks a value, which may continue on the lines below. `parent` is the column of its key or dash.
 
+use porthole_base::strings::truncate;
+
 use super::line::{is_dash, is_filler, split_key, without_comment};
 use super::{Checker, Mistake, Stop, has_helm_action};
-use crate::base::strings::truncate;
 use crate::ingest::clean::indent;
 
 /// The characters that may follow a backslash in double quotes. Source: go-yaml, `yaml_parser_scan_flow_scalar`.

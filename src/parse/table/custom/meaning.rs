@@ -1,6 +1,7 @@
 //! What a custom column holds: from its JSON path, or from its title if the command is not visible.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::parse::record::NODE_CONDITIONS;
 
 /// The content of a column.

@@ -1,8 +1,9 @@
 //! Recognises the rows and tables that were cut off at their right side.
 
-use crate::base::span::Span;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::parse::table::reading::TableReading;
-use crate::phrase;
 
 const GOOD_STATUSES: [&str; 5] = ["Running", "Completed", "Ready", "Bound", "Active"];
 

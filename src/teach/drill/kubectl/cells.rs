@@ -3,9 +3,10 @@
 
 use std::cell::OnceCell;
 
-use crate::base::kind::Kind;
-use crate::base::time::Stamp;
-use crate::base::time::duration::human_duration;
+use porthole_base::kind::Kind;
+use porthole_base::time::Stamp;
+use porthole_base::time::duration::human_duration;
+
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
@@ -93,7 +94,7 @@ impl Kubectl {
 }
 
 pub(crate) fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
-    let value_of = |it: &crate::base::span::Seen<String>| it.value.clone();
+    let value_of = |it: &porthole_base::span::Seen<String>| it.value.clone();
     match column {
         "READY" => pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)),
         "STATUS" => pod.status.as_ref().map(value_of),
@@ -114,7 +115,7 @@ pub(crate) fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<Stri
 }
 
 pub(crate) fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
-    let value_of = |field: &Option<crate::base::span::Seen<String>>| field.as_ref().map(|it| it.value.clone());
+    let value_of = |field: &Option<porthole_base::span::Seen<String>>| field.as_ref().map(|it| it.value.clone());
     match column {
         "STATUS" => value_of(&node.status),
         "ROLES" => Some(if node.roles.is_empty() { none() } else { node.roles.iter().map(String::as_str).collect::<Vec<_>>().join(",") }),

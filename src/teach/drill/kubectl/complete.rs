@@ -1,7 +1,8 @@
 //! Tab completion of verbs, kinds, names, namespaces and flags.
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+
 use crate::teach::drill::kubectl::{Kubectl, Namespaces};
 use crate::teach::drill::typed::{Reading, Typed};
 

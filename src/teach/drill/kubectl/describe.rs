@@ -1,6 +1,7 @@
 //! `kubectl describe`: descriptions as they were pasted, or else rebuilt from the objects.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::get::object;
 use crate::teach::drill::kubectl::offers::Missing;

@@ -3,9 +3,10 @@
 mod pod;
 mod writer;
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::time::duration::human_duration;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::time::duration::human_duration;
+
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
 use crate::teach::drill::answer::Line;

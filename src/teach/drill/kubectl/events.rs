@@ -1,9 +1,10 @@
 //! Events, taken from pasted lists or else from the end of descriptions.
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::time::duration::human_duration;
-use crate::base::time::parse_age;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::time::duration::human_duration;
+use porthole_base::time::parse_age;
+
 use crate::model::event::Event;
 use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::kubectl::offers::Missing;

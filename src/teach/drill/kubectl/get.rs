@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::Map;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::phrase;
+
 use crate::model::object_ref::ObjectRef;
-use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};

@@ -1,8 +1,9 @@
 //! `kubectl logs`: pasted logs, and kubectl's errors for containers that have no log.
 
-use crate::base::kind::Kind;
-use crate::base::pod_status::PodState;
-use crate::base::time::Stamp;
+use porthole_base::kind::Kind;
+use porthole_base::pod_status::PodState;
+use porthole_base::time::Stamp;
+
 use crate::model::identity::WorkloadId;
 use crate::model::pod::{Container, Pod};
 use crate::model::query::workload::workload_name;

@@ -1,8 +1,9 @@
 //! The cells that need the whole object, because the model does not keep their fields.
 
-use crate::base::kind::Kind;
-use crate::base::time::Stamp;
-use crate::base::time::duration::human_duration;
+use porthole_base::kind::Kind;
+use porthole_base::time::Stamp;
+use porthole_base::time::duration::human_duration;
+
 use crate::model::spec::Node;
 use crate::teach::drill::kubectl::tree::{joined, selector};
 

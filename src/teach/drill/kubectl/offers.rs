@@ -1,10 +1,10 @@
 //! Reports data that is missing from the pasted outputs, and names the commands behind those outputs.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::model::provenance::COLLECTOR_LOG_OPTIONS;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
 
-use crate::phrase;
+use crate::model::provenance::COLLECTOR_LOG_OPTIONS;
 use crate::teach::drill::answer::{Answer, Outcome};
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::pasted::{Form, Run, Sighting};

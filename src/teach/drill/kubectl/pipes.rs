@@ -1,8 +1,9 @@
 //! The commands that output can be piped through: `grep`, `head`, `tail`, `wc` and `sort`.
 
-use crate::base::order::SharedSort;
-use crate::base::shell;
-use crate::phrase;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_base::shell;
+
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::pattern::{Options, Pattern, Syntax};
 

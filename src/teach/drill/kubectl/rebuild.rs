@@ -5,13 +5,14 @@ mod fields;
 mod nodes;
 mod pod;
 
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::{SourceId, Span};
+
 use self::nodes::{entry, list, map, put, text};
-use crate::base::kind::Kind;
-use crate::base::span::{SourceId, Span};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{self, Content, Node};
 use crate::parse::outline::outline;
-use crate::phrase;
 use crate::session::Session;
 use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::kubectl::targets::api_version;

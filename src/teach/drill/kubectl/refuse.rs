@@ -1,6 +1,7 @@
 //! Commands that are not simulated: those that modify the cluster, need a live cluster, or are unknown.
 
-use crate::phrase;
+use porthole_base::phrase;
+
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::kubectl::offers::Missing;

@@ -1,8 +1,9 @@
 //! `kubectl rollout status` and `kubectl rollout history`, derived from lists and descriptions.
 //! Source of the messages: `rollout_status.go` and `history.go` in k8s.io/kubectl.
 
-use crate::base::kind::Kind;
-use crate::phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::teach::drill::answer::{Answer, Line};
 use crate::teach::drill::kubectl::targets::{prefixed, targets};
 use crate::teach::drill::kubectl::{Kubectl, Namespaces};

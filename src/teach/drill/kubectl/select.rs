@@ -1,8 +1,9 @@
 //! Label and field selectors.
 
-use crate::base::kind::Kind;
-use crate::base::order::Map;
-use crate::base::pod_status::phase_of;
+use porthole_base::kind::Kind;
+use porthole_base::order::Map;
+use porthole_base::pod_status::phase_of;
+
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::kubectl::get::Found;
 use crate::teach::drill::kubectl::offers::Missing;
@@ -57,7 +58,7 @@ impl Kubectl {
             Kind::Pod => cluster.pods.get(&id).map(|it| it.labels.clone()),
             Kind::Node => cluster.nodes.get(&id.name).map(|it| it.labels.clone()),
             _ => cluster.others.get(&id).map(|other| {
-                let own = |(path, seen): (&String, &crate::base::span::Seen<String>)| {
+                let own = |(path, seen): (&String, &porthole_base::span::Seen<String>)| {
                     Some((path.strip_prefix("metadata.labels.")?.to_owned(), seen.value.clone()))
                 };
                 let described = other

@@ -1,7 +1,8 @@
 //! A tree as kubectl prints it with `-o yaml` and `-o json`: keys sorted, null values left out.
 
-use crate::base::order::SharedSort;
-use crate::base::time::Stamp;
+use porthole_base::order::SharedSort;
+use porthole_base::time::Stamp;
+
 use crate::model::spec::{Content, Node};
 use crate::teach::drill::answer::{Line, Lines};
 

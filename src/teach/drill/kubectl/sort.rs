@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::order::SharedSort;
-use crate::base::time::parse_age;
+use porthole_base::order::SharedSort;
+use porthole_base::time::parse_age;
+
 use crate::teach::drill::pasted::Sighting;
 
 /// A substring of the path, the column that shows it, and whether to reverse the order (a greater age means an earlier time).
@@ -29,7 +30,7 @@ const START: [&str; 6] = ["Scheduled", "SuccessfulAttachVolume", "Pulling", "Pul
 /// Sorts by a `--sort-by` path. The order is unchanged if no column shows that path.
 pub(super) fn by(all: &mut [&Sighting], path: &str, cell: &dyn Fn(&Sighting, &str) -> Option<String>) {
     let Some((_, column, back)) = PATHS.iter().find(|(part, _, _)| path.contains(part)) else { return };
-    let of_event = all.first().is_some_and(|it| it.kind == crate::base::kind::Kind::Event);
+    let of_event = all.first().is_some_and(|it| it.kind == porthole_base::kind::Kind::Event);
     let column = if of_event && *column == "AGE" { "LAST SEEN" } else { column };
     all.order_by_key(|sighting| {
         let text = cell(sighting, column).unwrap_or_default();

@@ -1,6 +1,7 @@
 //! The objects that a command names: `pods`, `po,svc web`, `pod/web deploy/web`.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::parse::table::kinds::printed;
 
 /// A kind, or one object of it.

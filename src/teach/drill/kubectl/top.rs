@@ -1,7 +1,8 @@
 //! `kubectl top`: the usage of nodes and pods.
 
-use crate::base::kind::Kind;
-use crate::phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::teach::drill::answer::Answer;
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};

@@ -1,10 +1,11 @@
 //! The objects that were pasted as JSON or YAML, as trees from which the other forms are printed.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::{SourceId, Span};
-use crate::base::tree::{Sort, Tree, Value, yaml};
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::span::{SourceId, Span};
+use porthole_base::tree::{Sort, Tree, Value, yaml};
+
 use crate::model::spec::{Content, Node, Selector};
-use crate::phrase;
 use crate::teach::drill::answer::Lines;
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::kubectl::get::dedented;

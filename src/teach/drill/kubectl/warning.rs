@@ -1,6 +1,7 @@
 //! The warning that the API server sends with Endpoints since Kubernetes 1.33.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::kubectl::targets::targets;

@@ -3,7 +3,9 @@
 
 mod obstacles;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::{phrase, text};
+
 use crate::explain::journey::{Actor, Area, Hop, Journey};
 use crate::model::cluster::Cluster;
 use crate::model::hosting::{hosting, neutral_store_name};
@@ -13,7 +15,6 @@ use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::command::obstacles::Obstacles;
 use crate::teach::lesson::journeys::{Script, printed, station};
 use crate::whatif::survivors::Survivors;
-use crate::{phrase, text};
 
 const TYPED: &str = "$ kubectl create deployment demo --image=nginx";
 

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::diagnose::views::site::whereabouts;
@@ -12,7 +14,6 @@ use crate::model::identity::{role_of, whole_of};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
-use crate::phrase;
 use crate::report::Report;
 use crate::teach::lesson::steps::sentence;
 

@@ -3,7 +3,9 @@
 
 mod target;
 
-use crate::base::i18n::{Phrase, Text};
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+
 use crate::explain::journey::{Actor, Area, Journey, Station};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
@@ -18,7 +20,6 @@ use crate::teach::lesson::journeys::request::target::{Network, Start, Target};
 use crate::teach::lesson::journeys::{Script, printed, product_name, station};
 use crate::whatif::failure::What;
 use crate::whatif::survivors::Survivors;
-use crate::{phrase, text};
 
 const NOT_SHOWN: Text = text!("not in the text", "文本中没有");
 

@@ -1,6 +1,7 @@
 //! Questions about the role of each component.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::explain::articles::article;
 use crate::model::component::{Placement, Role};
 use crate::model::pod::Pod;

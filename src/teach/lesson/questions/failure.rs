@@ -2,8 +2,9 @@
 //!
 //! Sources: kubernetes.io, "Nodes", "Taints and Tolerations", "Disruptions" and "Force Delete StatefulSet Pods"; pkg/controller/nodelifecycle.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+
 use crate::model::cluster::Other;
 use crate::model::component::Placement;
 use crate::model::node::Node;

@@ -1,6 +1,7 @@
 //! Questions about the API server's flags and address.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::explain::explanation::FlagNote;
 use crate::explain::flags::{explain_flags, look_up};
 use crate::model::component::Role;

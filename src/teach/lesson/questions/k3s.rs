@@ -2,12 +2,13 @@
 //!
 //! Sources: docs.k3s.io, "Architecture", "Basic Network Options" and "High Availability Embedded etcd".
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::model::cluster::Cluster;
 use crate::model::hosting::{Hosting, hosting};
 use crate::model::node::Node;
-use crate::phrase;
 use crate::teach::lesson::case::{Case, Input};
 
 fn is_k3s(cluster: &Cluster) -> bool {

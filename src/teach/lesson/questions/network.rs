@@ -1,12 +1,13 @@
 //! Questions about the network.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::model::component::{Certainty, Role};
 use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::query::pods::{pod_line, pods_of};
-use crate::phrase;
 use crate::teach::lesson::case::{Case, Input, plain};
 
 const COMMON: [&str; 4] = ["calico", "flannel", "cilium", "weave-net"];

@@ -1,15 +1,16 @@
 //! Questions about nodes.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Seen;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Seen;
+use porthole_base::{phrase, text};
+
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::quantity::milli;
 use crate::model::query::pods::{pod_line, pod_status};
 use crate::teach::lesson::case::{Case, Input, plain};
-use crate::{phrase, text};
 
 /// Maximum number of evidence lines for a count.
 const MAX_EVIDENCE_LINES: usize = 10;

@@ -1,12 +1,13 @@
 //! Questions that are answered by simulating a failure: when it is detected, what blocks a drain, which losses the cluster survives.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::command::namespace_flag;
 use crate::model::component::Role;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{list_names, on_lost_node, pod_line, pods_of};
 use crate::model::query::workload::replica_set;
-use crate::phrase;
 use crate::teach::lesson::case::{Case, Input, plain};
 use crate::teach::lesson::questions::failure::{is_stateful, workers};
 use crate::teach::lesson::questions::store::members;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Phrase, thousands};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Phrase, thousands};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+
 use crate::diagnose::command::namespace_flag;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::span_of;
@@ -119,7 +120,7 @@ pub fn exit_code(input: &Input<'_>) -> Option<Case> {
 
 /// Why did the kernel kill the container?
 pub fn out_of_memory(input: &Input<'_>) -> Option<Case> {
-    fn word(pod: &Pod) -> Option<&crate::base::span::Seen<String>> {
+    fn word(pod: &Pod) -> Option<&porthole_base::span::Seen<String>> {
         let reasons = pod.containers.iter().flat_map(|it| [&it.last_reason, &it.reason]);
         reasons.flatten().find(|it| it.value == "OOMKilled")
     }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+
 use crate::model::cluster::Other;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;

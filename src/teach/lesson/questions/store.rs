@@ -1,10 +1,11 @@
 //! Questions about etcd.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::model::cluster::Cluster;
 use crate::model::query::pods::pod_line;
 use crate::model::topology::Presence;
-use crate::phrase;
 use crate::teach::lesson::case::{Case, Input};
 
 /// Adds each etcd member's line as evidence, or the list that it is missing from.

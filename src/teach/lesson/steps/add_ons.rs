@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+
 use crate::explain::panel::explain;
 use crate::model::component::Role;
 use crate::model::part::PartId;

@@ -1,11 +1,12 @@
 //! The step on the four commands that the lesson reads, each with what it shows in this cluster.
 
-use crate::base::i18n::Phrase;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+
 use crate::diagnose::families::flags_step::describe;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::hosting::hosting;
-use crate::phrase;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::components::instance;
 use crate::teach::lesson::steps::nodes::is_distribution;

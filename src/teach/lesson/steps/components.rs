@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::model::application::is_system_namespace;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::hosting::hosting;
 use crate::model::pod::Pod;
-use crate::phrase;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::nodes::{is_distribution, unseen};
 use crate::teach::lesson::steps::rows::rows;

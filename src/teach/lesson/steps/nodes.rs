@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Phrase, Text};
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::{phrase, text};
+
 use crate::diagnose::command::command;
 use crate::diagnose::result::finding;
 use crate::model::cluster::Cluster;
@@ -18,7 +20,6 @@ use crate::teach::lesson::Step;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::rows::rows;
 use crate::teach::lesson::steps::{MAX_LINES, commands, components, needs, step, taint};
-use crate::{phrase, text};
 
 /// Maximum number of nodes to highlight.
 const MAX_HIGHLIGHTED_NODES: usize = 60;
@@ -105,7 +106,7 @@ fn cells<'a>(
     case: Case,
     column: &str,
     nodes: impl Iterator<Item = &'a Node>,
-    cell: fn(&Node) -> Option<&crate::base::span::Seen<String>>,
+    cell: fn(&Node) -> Option<&porthole_base::span::Seen<String>>,
 ) -> Case {
     let mut seen: Vec<&str> = Vec::new();
     let mut case = case;

@@ -1,7 +1,9 @@
 //! Steps on the API endpoint, the API server's flags, and conclusions from all outputs.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::diagnose::command::command;
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::result::finding::{Evidence, Finding};
@@ -14,7 +16,6 @@ use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::phrase;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;

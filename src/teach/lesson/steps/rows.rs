@@ -1,8 +1,9 @@
 //! Selects the rows of a pasted list that a step shows.
 
-use crate::base::kind::Kind;
-use crate::base::order::SharedSort;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::order::SharedSort;
+use porthole_base::span::Span;
+
 use crate::model::cluster::Cluster;
 use crate::teach::lesson::Rows;
 

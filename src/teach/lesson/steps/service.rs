@@ -1,8 +1,10 @@
 //! The step on Services, with an example from this cluster.
 
-use crate::base::i18n::Phrase;
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+
 use crate::diagnose::command::command;
 use crate::diagnose::result::finding::Evidence;
 use crate::model::cluster::Cluster;
@@ -11,7 +13,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_names, pods_of};
-use crate::phrase;
 use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input};
 use crate::teach::lesson::parts::parts;

@@ -1,11 +1,12 @@
 //! The step on the taint that reserves control-plane nodes.
 
-use crate::base::i18n::Phrase;
-use crate::base::span::Seen;
+use porthole_base::i18n::Phrase;
+use porthole_base::phrase;
+use porthole_base::span::Seen;
+
 use crate::diagnose::command::command;
 use crate::diagnose::result::finding::Evidence;
 use crate::model::node::Node;
-use crate::phrase;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::nodes::is_distribution;

@@ -1,8 +1,9 @@
 //! Round-trip tests of the session format.
 
+use porthole_base::i18n::Lang;
+use porthole_base::kind::Kind;
+
 use super::*;
-use crate::base::i18n::Lang;
-use crate::base::kind::Kind;
 use crate::layout::request::Grouping;
 use crate::model::object_ref::ObjectRef;
 use crate::ui::lesson::homework::Homework;

@@ -1,7 +1,8 @@
 //! Tests of when details are requested from the worker, and how the responses are stored.
 
+use porthole_base::i18n::Lang;
+
 use super::*;
-use crate::base::i18n::Lang;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::tests::{analysed, analysis, state_after, with_inputs};
 use crate::ui::worker::fault::{Fault, FaultKind};
@@ -11,7 +12,7 @@ fn node() -> PartId {
 }
 
 fn explanation(part: PartId) -> Answers {
-    let nothing = crate::base::i18n::Phrase::default;
+    let nothing = porthole_base::i18n::Phrase::default;
     let explanation = Explanation {
         inspection: crate::explain::inspection::Inspection::default(),
         part,

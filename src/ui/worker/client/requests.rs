@@ -1,8 +1,8 @@
 //! One typed method for each request. `WorkerState` documents the results.
 
+use porthole_base::i18n::{Lang, Phrase};
 use wasm_bindgen::JsValue;
 
-use crate::base::i18n::{Lang, Phrase};
 use crate::explain::connection::Connection;
 use crate::explain::explanation::Explanation;
 use crate::explain::incident::Group;

@@ -1,6 +1,7 @@
 //! A container in the description of a pod or of a template.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::build::specs::described::nodes::{below, copied, group, known, lines, map, scalar, series, text};
 use crate::model::spec::Node;
 use crate::parse::outline::Field;

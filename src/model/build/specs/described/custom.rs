@@ -3,7 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::build::specs::described::nodes::{group, list, map, scalar, text};
 use crate::model::spec::{Content, Node};
 use crate::parse::outline::{Field, find};

@@ -1,6 +1,7 @@
 //! Labels, annotations and selectors as kubectl prints them.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::build::specs::described::nodes::{group, map, series, text, words};
 use crate::model::spec::{Content, Node};
 use crate::parse::describe::reading::indent;

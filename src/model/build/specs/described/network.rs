@@ -1,6 +1,7 @@
 //! Described Services and Ingresses.
 
-use crate::base::span::Span;
+use porthole_base::span::Span;
+
 use crate::model::build::specs::described::labels::pairs;
 use crate::model::build::specs::described::nodes::{below, copied, group, known, lines, map, scalar, series, text, words};
 use crate::model::spec::Node;

@@ -1,7 +1,8 @@
 //! Builds nodes from the fields of an outline. Entries may be given as options; absent ones are left out.
 
-use crate::base::span::Span;
-use crate::base::strings::truncate;
+use porthole_base::span::Span;
+use porthole_base::strings::truncate;
+
 use crate::model::spec::{Content, Node};
 use crate::parse::outline::{Field, find};
 

@@ -1,6 +1,7 @@
 //! Described pods, and the controllers that have a template for them.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+
 use crate::model::build::specs::described::container::container;
 use crate::model::build::specs::described::labels::{pairs, selector};
 use crate::model::build::specs::described::metadata;

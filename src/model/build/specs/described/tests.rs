@@ -1,7 +1,8 @@
 //! Descriptions and the trees that they give.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::model::build::specs::described::root;
 use crate::model::spec::{Node, Selector};
 use crate::parse::outline::outline;

@@ -1,8 +1,9 @@
 //! Fields and statuses that a description shows and the model's spec does not keep.
 //! Source: kubectl's describers (`staging/src/k8s.io/kubectl/pkg/describe/describe.go`).
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::model::spec::Node;
 use crate::parse::outline::{Field, find};
 use crate::teach::drill::kubectl::rebuild::nodes::{

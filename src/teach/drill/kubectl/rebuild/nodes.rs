@@ -1,7 +1,8 @@
 //! Builds nodes from the fields of a description, and puts them into a tree.
 
-use crate::base::span::Span;
-use crate::base::time::Stamp;
+use porthole_base::span::Span;
+use porthole_base::time::Stamp;
+
 use crate::model::spec::{Content, Node};
 use crate::parse::outline::{Field, find};
 

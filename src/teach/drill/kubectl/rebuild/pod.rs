@@ -1,7 +1,8 @@
 //! What the description of a pod or a template shows beside the model's spec: tolerations, the settings of probes, container statuses.
 
-use crate::base::kind::Kind;
-use crate::base::span::Span;
+use porthole_base::kind::Kind;
+use porthole_base::span::Span;
+
 use crate::model::probe::ProbeTiming;
 use crate::model::query::tolerations::Toleration;
 use crate::model::spec::{Content, Node};

@@ -1,7 +1,9 @@
 //! What keeps `kubectl create deployment` from leading to a ready pod: an incident, or a simulated failure.
 
-use crate::base::i18n::Text;
-use crate::base::kind::Kind;
+use porthole_base::i18n::Text;
+use porthole_base::kind::Kind;
+use porthole_base::text;
+
 use crate::catalogue::schema::{Site, Tag};
 use crate::catalogue::stated::{slot, states};
 use crate::catalogue::webhook_call::FailedCall;
@@ -14,7 +16,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Node, Selector};
 use crate::report::Report;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};
-use crate::text;
 use crate::whatif::failure::What;
 use crate::whatif::survivors::Survivors;
 

@@ -1,6 +1,8 @@
 //! The requests that a cluster can get, and what blocks each step of one.
 
-use crate::base::kind::Kind;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+
 use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
@@ -12,7 +14,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
 use crate::model::query::services::is_external_name;
-use crate::phrase;
 use crate::report::Report;
 use crate::teach::lesson::case::Input;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};

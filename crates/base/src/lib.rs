@@ -1,0 +1,24 @@
+//! What every other crate builds on: translations, spans, times, object kinds, shell words, and a JSON and YAML tree with positions.
+//!
+//! It must not know any stage. Start reading at `i18n.rs` and `span.rs`: every sentence is a `Phrase`, and every fact has a `Span`.
+
+pub mod command_line;
+pub mod failure;
+pub mod folded;
+pub mod i18n;
+pub mod kind;
+pub mod order;
+pub mod placeholders;
+pub mod pod_status;
+pub mod scan;
+pub mod sentences;
+pub mod shell;
+pub mod shell_kind;
+pub mod span;
+pub mod strings;
+pub mod time;
+pub mod tree;
+pub mod visible;
+
+/// Whether Porthole's own assertions are on. They are in debug builds; see `[profile.dev]` in `Cargo.toml`.
+pub const CHECKED: bool = cfg!(checked);
