@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_codegen::code::{File, Result, check_brief, check_sentences};
 use serde_json::Value;
 
-use super::code::{File, Result, check_brief, check_sentences};
-pub(crate) use super::fact;
 use super::index::Index;
 use super::literals::Literals;
 use super::schema::Definition;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use porthole_codegen::code::{File, Result, capitalised};
+
 use super::cause::Causes;
-use super::code::{File, Result, capitalised};
 use super::schema::Definition;
 
 /// `texts` are the YAML files of the rules.

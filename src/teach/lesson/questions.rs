@@ -25,7 +25,7 @@ use crate::teach::lesson::spoilers::spoil_each_other;
 use crate::teach::lesson::texts::{filled, filled_term, filled_with};
 use crate::teach::lesson::{Chapter, Choice, Level, Question};
 
-/// An entry of `questions.yaml`. `src/build/lesson.rs` describes the fields.
+/// An entry of `questions.yaml`. `crates/codegen/src/lesson.rs` describes the fields.
 struct QuestionTexts {
     id: &'static str,
     chapter: Chapter,

@@ -1,4 +1,4 @@
-# The texts of the homework questions. The keys are described in src/build/lesson.rs; questions.rs finds the `{values}`.
+# The texts of the homework questions. The keys are described in crates/codegen/src/lesson.rs; questions.rs finds the `{values}`.
 
 - id: node-roles
   chapter: nodes

@@ -38,7 +38,7 @@ use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::texts::filled;
 use crate::teach::lesson::{Chapter, Covered, Notes, Rows, Step};
 
-/// An entry of `steps.yaml`. `src/build/lesson.rs` describes the fields.
+/// An entry of `steps.yaml`. `crates/codegen/src/lesson.rs` describes the fields.
 struct StepTexts {
     id: &'static str,
     chapter: Chapter,

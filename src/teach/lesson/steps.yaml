@@ -1,4 +1,4 @@
-# The texts of the steps of the guided lesson. The keys are described in src/build/lesson.rs; steps.rs finds the `{values}`.
+# The texts of the steps of the guided lesson. The keys are described in crates/codegen/src/lesson.rs; steps.rs finds the `{values}`.
 
 - id: pod-and-node
   chapter: nodes

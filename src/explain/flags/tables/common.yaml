@@ -1,4 +1,4 @@
-# Flags of every component except etcd. The keys are described in src/build/flags.rs.
+# Flags of every component except etcd. The keys are described in crates/codegen/src/flags.rs.
 
 - name: feature-gates
   en: Enables or disables individual features.

@@ -1,4 +1,4 @@
-# Flags of etcd. The keys are described in src/build/flags.rs.
+# Flags of etcd. The keys are described in crates/codegen/src/flags.rs.
 
 - name: name
   en: This member's name; kubeadm uses the node name.

@@ -1,4 +1,4 @@
-# Flags of kube-apiserver. The keys are described in src/build/flags.rs.
+# Flags of kube-apiserver. The keys are described in crates/codegen/src/flags.rs.
 
 # Storage and addresses.
 - name: etcd-servers

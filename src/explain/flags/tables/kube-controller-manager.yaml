@@ -1,4 +1,4 @@
-# Flags of kube-controller-manager. The keys are described in src/build/flags.rs.
+# Flags of kube-controller-manager. The keys are described in crates/codegen/src/flags.rs.
 
 - name: controllers
   en: "The controllers to run: `*` enables the default set, and `-name` disables one."

@@ -1,4 +1,4 @@
-# Flags of kube-proxy. The keys are described in src/build/flags.rs.
+# Flags of kube-proxy. The keys are described in crates/codegen/src/flags.rs.
 
 - name: config
   en: The configuration file; kubeadm stores it in the `kube-proxy` ConfigMap. If set, most other flags are ignored.

@@ -1,4 +1,4 @@
-# Flags of kube-scheduler. The keys are described in src/build/flags.rs.
+# Flags of kube-scheduler. The keys are described in crates/codegen/src/flags.rs.
 
 - name: config
   en: The configuration file with scheduling profiles and plugins. It overrides the API client and profiling flags.

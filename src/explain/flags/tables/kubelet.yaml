@@ -1,4 +1,4 @@
-# Flags of the kubelet. Most are set in its configuration file today. The keys are described in src/build/flags.rs.
+# Flags of the kubelet. Most are set in its configuration file today. The keys are described in crates/codegen/src/flags.rs.
 
 - name: config
   en: The main configuration file; kubeadm uses `/var/lib/kubelet/config.yaml`.

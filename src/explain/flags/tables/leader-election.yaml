@@ -1,4 +1,4 @@
-# Flags of the components that elect a leader: the controller manager and the scheduler. The keys are described in src/build/flags.rs.
+# Flags of the components that elect a leader: the controller manager and the scheduler. The keys are described in crates/codegen/src/flags.rs.
 
 - name: port
   en: The legacy unencrypted port.

@@ -1,4 +1,4 @@
-# Flags of the components that serve HTTPS. The keys are described in src/build/flags.rs.
+# Flags of the components that serve HTTPS. The keys are described in crates/codegen/src/flags.rs.
 
 - name: bind-address
   en: The listen address; `0.0.0.0` means all interfaces.

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, Text, slice};
+use crate::code::{File, Result, Text, slice};
 
 /// The texts are the fields of `explain::article::Article`.
 #[derive(Deserialize)]
@@ -19,7 +19,7 @@ struct Article {
 }
 
 /// The constants `ARTICLES` and `OTHER_NAMES`.
-pub(crate) fn articles(files: &[File]) -> Result {
+pub fn articles(files: &[File]) -> Result {
     let mut synonyms = Vec::new();
     let articles = slice(files, |file| {
         file.convert(|it: Article| {

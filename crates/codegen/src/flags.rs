@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, required, slice, text};
+use crate::code::{File, Result, required, slice, text};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -51,7 +51,7 @@ struct Field {
 }
 
 /// One `Table` constant for each file: `kube-proxy.yaml` gives `KUBE_PROXY`.
-pub(crate) fn tables(files: &[File]) -> Result {
+pub fn tables(files: &[File]) -> Result {
     let constant = |file: &File| {
         let name = file.stem().replace('-', "_").to_uppercase();
         Ok(format!("const {name}: Table = {};\n", file.convert(|flags: Vec<Flag>| table(&flags))?))
@@ -99,7 +99,7 @@ fn judge(flag: &Flag) -> Result<Option<String>> {
 }
 
 /// A slice of `IrregularField`.
-pub(crate) fn fields(file: &File) -> Result {
+pub fn fields(file: &File) -> Result {
     file.rows(|it: &Field| {
         let (component, name, flag) = (required("component", &it.component)?, required("field", &it.name)?, required("flag", &it.flag)?);
         Ok(format!("IrregularField {{ component: {component}, name: {name}, flag: {flag}, default: {:?} }}", it.default))

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, Text, joined, text};
+use crate::code::{File, Result, Text, joined, text};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -14,7 +14,7 @@ struct Purpose {
 }
 
 /// A slice of tuples: the names, their purpose, and what fails without them.
-pub(crate) fn rows(file: &File) -> Result {
+pub fn rows(file: &File) -> Result {
     file.rows(|it: &Purpose| {
         let without = it.without.as_ref().map(Text::code).transpose()?.map_or_else(|| "None".to_owned(), |code| format!("Some({code})"));
         Ok(format!("({}, {}, {without})", joined(&it.of, " ")?, text(&it.en, &it.zh)?))

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, Text, required, slice, text, variant};
+use crate::code::{File, Result, Text, required, slice, text, variant};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -81,7 +81,7 @@ impl Answer {
 }
 
 /// A slice of `QuestionTexts`.
-pub(crate) fn questions(file: &File) -> Result {
+pub fn questions(file: &File) -> Result {
     let choices = |choices: &[WrongChoice]| slice(choices, |it| Ok(format!("({}, {})", it.choice.code()?, it.why.code()?)));
     file.rows(|it: &Question| {
         let (id, read_on, topic) = (required("id", &it.id)?, required("read_on", &it.read_on)?, &it.topic);
@@ -96,7 +96,7 @@ pub(crate) fn questions(file: &File) -> Result {
 }
 
 /// A slice of `StepTexts`.
-pub(crate) fn steps(file: &File) -> Result {
+pub fn steps(file: &File) -> Result {
     let optional = |code: Option<Result>| code.map_or(Ok("None".to_owned()), |code| code.map(|code| format!("Some({code})")));
     file.rows(|it: &Step| {
         let (id, chapter, minutes, read_on) = (required("id", &it.id)?, variant(&it.chapter), it.minutes, &it.read_on);

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, joined, required, slice, text, variant};
+use crate::code::{File, Result, joined, required, slice, text, variant};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -21,7 +21,7 @@ struct Entry {
 }
 
 /// A slice of tuples: category, words and definition.
-pub(crate) fn entries(file: &File) -> Result {
+pub fn entries(file: &File) -> Result {
     file.convert(|groups: Vec<Group>| {
         let entries = groups.iter().flat_map(|group| group.entries.iter().map(|entry| (variant(&group.category), entry)));
         slice(entries, |(category, entry)| {

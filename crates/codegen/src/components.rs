@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, joined, required, slice, text, variant};
+use crate::code::{File, Result, joined, required, slice, text, variant};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -58,7 +58,7 @@ struct CustomKind {
 }
 
 /// A slice of `model::products::Row`, and the statics of `model::records`.
-pub(crate) fn compile(files: &[File]) -> Result<(String, String)> {
+pub fn compile(files: &[File]) -> Result<(String, String)> {
     let mut all: Vec<Product> = Vec::new();
     for file in files {
         all.extend(file.convert(Result::<Vec<Product>>::Ok)?);

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use super::code::{File, Result, required, slice};
+use crate::code::{File, Result, required, slice};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -27,7 +27,7 @@ struct Table {
 }
 
 /// A slice of `Sign`.
-pub(crate) fn signs(file: &File) -> Result {
+pub fn signs(file: &File) -> Result {
     file.rows(|it: &Sign| {
         let Sign { lines, uncertain, through_blanks, continuation_only, .. } = it;
         let program = required("program", &it.program)?;
@@ -40,7 +40,7 @@ pub(crate) fn signs(file: &File) -> Result {
 }
 
 /// A slice of `Printed`.
-pub(crate) fn columns(file: &File) -> Result {
+pub fn columns(file: &File) -> Result {
     let list = |names: &[String]| slice(names, |it| required("columns", it));
     file.rows(|it: &Table| {
         required("columns", &it.columns.concat())?;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
-use super::code::{File, Result, check_brief, check_sentences, text};
+use crate::code::{File, Result, check_brief, check_sentences, text};
 
 /// The `en` and `zh` blocks of a catalogue entry, with keys of the author's choice.
 #[derive(Deserialize)]
@@ -25,7 +25,7 @@ struct Texts {
 
 /// One module for each file: `rules/crashloop.yaml` becomes `rules_crashloop`. `SHORT_WHY`, `BRIEFS` and `GUESSES` have the declarations
 /// of all files.
-pub(crate) fn modules(folder: &str, files: &[File]) -> Result<String> {
+pub fn modules(folder: &str, files: &[File]) -> Result<String> {
     let (mut code, mut declarations, mut briefs) = (String::new(), String::new(), BTreeMap::new());
     let mut guesses = BTreeSet::new();
     for file in files {

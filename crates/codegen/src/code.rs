@@ -1,22 +1,21 @@
-//! Helpers for the modules of `build.rs`, which read YAML and write Rust constants. Only `build.rs` compiles this folder.
+//! What the other modules share: they read YAML, and write Rust constants.
 
 use std::collections::BTreeSet;
 use std::error::Error;
 use std::fmt::Display;
 use std::path::PathBuf;
 
+use porthole_base::sentences::{MAX_BRIEF_CHARS, sentences};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::sentences::{MAX_BRIEF_CHARS, sentences};
-
-pub(crate) type Result<T = String> = std::result::Result<T, Box<dyn Error>>;
+pub type Result<T = String> = std::result::Result<T, Box<dyn Error>>;
 
 /// The length that a slot is assumed to have.
 const TYPICAL_VALUE_CHARS: usize = 10;
 
 /// A YAML file.
-pub(crate) struct File {
+pub struct File {
     pub path: PathBuf,
     pub text: String,
 }
@@ -38,7 +37,7 @@ impl File {
     }
 
     /// Converts a file that holds a list to a slice expression.
-    pub fn rows<T: DeserializeOwned>(&self, row: impl Fn(&T) -> Result) -> Result {
+    pub(crate) fn rows<T: DeserializeOwned>(&self, row: impl Fn(&T) -> Result) -> Result {
         self.convert(|rows: Vec<T>| slice(&rows, row))
     }
 }
@@ -56,7 +55,7 @@ pub(crate) struct Text {
 
 impl Text {
     /// The expression for this text.
-    pub fn code(&self) -> Result {
+    pub(crate) fn code(&self) -> Result {
         check_languages(&self.en, &self.zh, &self.english_only)?;
         Ok(format!("porthole_base::text!({:?}, {:?})", self.en, self.zh))
     }
@@ -79,7 +78,7 @@ fn check_languages(en: &str, zh: &str, english_only: &[String]) -> Result<()> {
 }
 
 /// Fails if the words for a card do not fit on it, or use a value that their title lacks.
-pub(crate) fn check_brief(title: &str, [en, zh]: [&str; 2]) -> Result<()> {
+pub fn check_brief(title: &str, [en, zh]: [&str; 2]) -> Result<()> {
     let is_known = |template: &str| slot_names(template).is_subset(&slot_names(title));
     if en.is_empty() || zh.is_empty() || !is_known(en) || !is_known(zh) {
         return Err(format!("`brief` needs both languages, and only values of its title: {en:?}").into());
@@ -123,12 +122,12 @@ pub(crate) fn variant(name: &str) -> String {
     name.split('-').map(capitalised).collect()
 }
 
-pub(crate) fn capitalised(text: &str) -> String {
+pub fn capitalised(text: &str) -> String {
     text.chars().take(1).map(|first| first.to_ascii_uppercase()).chain(text.chars().skip(1)).collect()
 }
 
 /// The short answer chooses sentences by their numbers, so both languages need the same ones.
-pub(crate) fn check_sentences(en: &str, zh: &str, numbers: &[usize]) -> Result<()> {
+pub fn check_sentences(en: &str, zh: &str, numbers: &[usize]) -> Result<()> {
     let (count, translated) = (sentences(en).len(), sentences(zh).len());
     if count != translated {
         return Err(format!("the explanation has {count} sentences in English and {translated} in Chinese").into());
