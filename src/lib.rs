@@ -47,9 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod redact; // masks secrets
-
-#[doc(hidden)]
 pub mod ingest; // unpacks archives and links, and decodes bytes into lines
 
 #[doc(hidden)]

@@ -21,11 +21,12 @@ mod reduce;
 pub mod review;
 mod story;
 
+use porthole_redact::MASK;
+use porthole_redact::aliases::{AliasKind, Replacement};
+use porthole_redact::hit::totals;
+
 use crate::ingest::link_format::Payload;
 use crate::link::draft::Draft;
-use crate::redact::MASK;
-use crate::redact::aliases::{AliasKind, Replacement};
-use crate::redact::hit::totals;
 use crate::report::Report;
 use crate::session::Session;
 

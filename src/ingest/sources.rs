@@ -4,8 +4,7 @@ use std::cell::OnceCell;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::tree::bytes::Digest;
-
-use crate::redact::hit::Found;
+use porthole_redact::hit::Found;
 
 /// The position of every `STEP`th line is stored; others are found from there.
 pub const STEP: u32 = 64;

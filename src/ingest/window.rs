@@ -8,6 +8,9 @@ use std::io::Read;
 use memchr::memchr;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::{SourceId, Span};
+use porthole_redact::hit::Found;
+use porthole_redact::masked;
+use porthole_redact::scan::Scan;
 
 use crate::ingest::clean::clean;
 use crate::ingest::decode::{Decoder, HEAD, MakeGb18030, sniff};
@@ -17,9 +20,6 @@ use crate::ingest::viewer_prefix::ViewerPrefix;
 use crate::ingest::white_space::WhiteSpace;
 pub use crate::ingest::window::lookahead::Lookahead;
 use crate::ingest::window::lookahead::Queued;
-use crate::redact::hit::Found;
-use crate::redact::masked;
-use crate::redact::scan::Scan;
 
 /// Minimum number of lines ahead, unless the text ends before: enough to recognise a wrapped table.
 pub(crate) const AHEAD: usize = 32;

@@ -7,6 +7,8 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_redact::aliases::Aliases;
+use porthole_redact::masks::Masks;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::diagnosis::Diagnosis;
@@ -18,8 +20,6 @@ use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::LOG_CONTEXT;
 use crate::link::redacted::Redacted;
 use crate::model::object_ref::ObjectRef;
-use crate::redact::aliases::Aliases;
-use crate::redact::masks::Masks;
 use crate::report::Report;
 use crate::session::Session;
 

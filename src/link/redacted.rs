@@ -9,11 +9,11 @@ mod requests;
 use std::borrow::Cow;
 
 use porthole_base::span::Span;
+use porthole_redact::mask_text;
+use porthole_redact::masks::Masks;
 
 use crate::link::excerpt::{Filter, Visit};
 use crate::link::redacted::reduction::Reduction;
-use crate::redact::mask_text;
-use crate::redact::masks::Masks;
 use crate::report::Report;
 use crate::session::Session;
 

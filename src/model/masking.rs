@@ -3,9 +3,8 @@
 use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Seen;
-
-use crate::redact;
-use crate::redact::arguments::Arguments;
+use porthole_redact as redact;
+use porthole_redact::arguments::Arguments;
 
 /// Masks one string by its key.
 pub(super) fn text(key: &str, value: &mut String) {

@@ -8,13 +8,13 @@ mod service;
 
 use porthole_base::span::Span;
 use porthole_base::strings::{MASK, hash_of};
+pub(crate) use porthole_redact::NOT_BASE64;
 
 pub(crate) use self::node::{Content, Node};
 pub(crate) use self::pod::ContainerPort;
 pub(crate) use self::selector::Selector;
 pub(crate) use self::service::ServicePort;
 use crate::model::object_ref::ObjectRef;
-pub(crate) use crate::redact::NOT_BASE64;
 
 /// The declared fields of one object, with secrets masked.
 #[derive(Clone, Debug, PartialEq, Eq)]

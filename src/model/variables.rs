@@ -1,7 +1,8 @@
 //! References such as `$(POD_IP)` in the variables and arguments of a container.
 
+use porthole_redact::MASK;
+
 use crate::model::pod::{Container, Pod};
-use crate::redact::MASK;
 
 /// References can double a value at every step.
 const MAX_BYTES: usize = 1_000;

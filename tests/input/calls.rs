@@ -2,15 +2,15 @@
 //!
 //! The objects of each case in `calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
 
-use crate::support::share;
 use porthole::link::outgoing::contents::Scope;
 use porthole::model::calls::calls;
-use porthole::redact::aliases::HideOptions;
 use porthole::{Report, Session};
+use porthole_redact::aliases::HideOptions;
 use serde_json::{Value, json};
 
 use crate::support::fixture::Cases;
 use crate::support::read;
+use crate::support::share;
 
 const SERVICES: &str = include_str!("calls/services.yaml");
 

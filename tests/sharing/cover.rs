@@ -9,10 +9,10 @@ use porthole::link::notes::Notes;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Contents;
 use porthole::link::review::review_text;
-use porthole::redact::aliases::HideOptions;
-use porthole::redact::masks::Masks;
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
+use porthole_redact::aliases::HideOptions;
+use porthole_redact::masks::Masks;
 
 use super::link::read;
 use crate::support::share::opened;

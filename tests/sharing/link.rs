@@ -2,21 +2,21 @@
 
 use std::sync::Mutex;
 
-use crate::support::parallel;
-use crate::support::share;
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::Scope;
-
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::diagnose::result::finding::Finding;
 use porthole::link::COMFORTABLE;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
+use porthole::link::outgoing::Outgoing;
+use porthole::link::outgoing::contents::Scope;
 use porthole::model::object_ref::ObjectRef;
 use porthole::parse::correction::{CorrectedFields, Correction};
-use porthole::redact::aliases::HideOptions;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_redact::aliases::HideOptions;
+
+use crate::support::parallel;
+use crate::support::share;
 
 pub type Inputs = Vec<(String, Vec<u8>)>;
 

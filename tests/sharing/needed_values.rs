@@ -1,16 +1,16 @@
 //! A link keeps the class, module, migration or route that a fault is about, and no private value in the same place.
 
-use crate::support::share::{self, HIDE_ALL};
 use porthole::ingest::link_format::Payload;
 use porthole::link::cover::CoverDraft;
 use porthole::link::names::aliases;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::review::review_text;
-use porthole::redact::aliases::HideOptions;
-use porthole::redact::masks::Masks;
+use porthole_redact::aliases::HideOptions;
+use porthole_redact::masks::Masks;
 
 use super::link::read;
+use crate::support::share::{self, HIDE_ALL};
 
 /// Lines of logs. A link must keep what is between `‹` and `›`, and lose what is between `«` and `»`.
 const LINES: &str = include_str!("masks/needed-values.txt");

@@ -2,8 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use porthole::redact::masker::Masker;
-use porthole::redact::{self, MASK};
+use porthole_redact as redact;
+use porthole_redact::MASK;
+use porthole_redact::masker::Masker;
 use proptest::prelude::*;
 
 /// The files in `tests/sharing/secrets/`. Every secret contains `LEAK`, and words that start with `KEEP-` must not be masked.

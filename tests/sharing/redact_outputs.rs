@@ -14,9 +14,6 @@ use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::table::RowsRequest;
 use porthole::link::names::aliases;
-use porthole::redact;
-use porthole::redact::aliases::HideOptions;
-use porthole::redact::masks::Masks;
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole::teach::drill::Drill;
@@ -28,6 +25,9 @@ use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextFor
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
+use porthole_redact as redact;
+use porthole_redact::aliases::HideOptions;
+use porthole_redact::masks::Masks;
 
 use crate::support::share;
 

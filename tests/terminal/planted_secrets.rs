@@ -2,11 +2,11 @@
 
 use std::fs;
 
-use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::sharing::{Sharing, TextForm};
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
+use porthole_redact::aliases::HideOptions;
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use serde_json::{Value, json};

@@ -12,9 +12,9 @@ use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::page_url::page_url;
 use porthole::model::quantity::milli;
-use porthole::redact::aliases::HideOptions;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_redact::aliases::HideOptions;
 
 use crate::environment::lang_of;
 use crate::options::{Drawing, Format, Options};

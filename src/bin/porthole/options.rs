@@ -9,10 +9,10 @@ use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::diagnose::result::finding::Severity;
 use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
-use porthole::redact::aliases::HideOptions;
-use porthole::redact::masks::Masks;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
+use porthole_redact::aliases::HideOptions;
+use porthole_redact::masks::Masks;
 
 /// A field is named after the option that sets it; see `flags.rs`.
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]

@@ -3,9 +3,10 @@
 use std::cell::LazyCell;
 use std::ops::Range;
 
+use porthole_redact::identifier::{is_identifier, is_migration_id};
+use porthole_redact::personal::private_values;
+
 use crate::model::log_fact::code_names_of;
-use crate::redact::identifier::{is_identifier, is_migration_id};
-use crate::redact::personal::private_values;
 
 /// The values in a message that look private.
 #[derive(Default)]

@@ -6,6 +6,9 @@ use std::ops::Range;
 
 use porthole_base::pod_status::PodState;
 use porthole_base::span::{Seen, Span};
+use porthole_redact::literals::Literals;
+use porthole_redact::personal::{client_addresses, personal_fields, private_values};
+use porthole_redact::{MASK, replace_ranges};
 
 use crate::diagnose::read::standing::noise::MIN_ERRORS;
 use crate::ingest::prompt::prompted;
@@ -19,9 +22,6 @@ use crate::model::comparison::stated_differences;
 use crate::model::graph::{Relation, State};
 use crate::model::log_fact::{LogFact, entries_of};
 use crate::model::traffic::Flow;
-use crate::redact::literals::Literals;
-use crate::redact::personal::{client_addresses, personal_fields, private_values};
-use crate::redact::{MASK, replace_ranges};
 use crate::report::Report;
 
 /// Stands for a response that Porthole cannot judge.

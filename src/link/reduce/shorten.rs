@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use porthole_base::strings::{is_variant, template_of};
+use porthole_redact::personal::is_request_id;
+use porthole_redact::replace_ranges;
 
 use crate::link::quotes::logs::{split_prefix, times};
 use crate::link::reduce::{Edit, Selection};
@@ -12,8 +14,6 @@ use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::shapes;
 use crate::parse::record::Level;
-use crate::redact::personal::is_request_id;
-use crate::redact::replace_ranges;
 use crate::report::Report;
 
 /// A longer message would take too many searches of the catalogue.

@@ -3,11 +3,11 @@
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::Seen;
+use porthole_redact::arguments::Arguments;
 
 use crate::model::build::observed::Observation;
 use crate::model::masking::{fields, text};
 use crate::model::pod::{Condition, Container};
-use crate::redact::arguments::Arguments;
 
 const USUAL_COLUMNS: [&str; 7] = ["name", "namespace", "type", "data", "age", "labels", "annotations"];
 

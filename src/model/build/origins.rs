@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::command_line::CommandLine;
 use porthole_base::order::SharedSort;
 use porthole_base::strings::folders_of;
+use porthole_redact as redact;
 
 use crate::model::build::chronology::Chronology;
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::{COLLECTOR_LIST_OPTIONS, COLLECTOR_LOG_OPTIONS, Origin};
-use crate::redact;
 
 /// Nobody picks more files than this by hand.
 const MAX_CHOSEN_FILES: usize = 40;

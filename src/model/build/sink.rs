@@ -4,6 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Clock;
+use porthole_redact as redact;
 
 use crate::model::build::budget::Resource;
 use crate::model::build::observed::Observation;
@@ -16,7 +17,6 @@ use crate::parse::log::access::Request;
 use crate::parse::log::timing::Mark;
 use crate::parse::record::{LogOf, Record};
 use crate::parse::unit_report::UnitReport;
-use crate::redact;
 
 impl Sink for Builder {
     fn begin(&mut self, at: Span, context: &Context) {

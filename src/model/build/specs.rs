@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_redact::is_named_secret;
 
 pub(super) use self::described::selector as printed_selector;
 pub(super) use self::object::status;
@@ -25,7 +26,6 @@ use crate::model::spec::{Content, Form, ManifestNotes, Node, Spec};
 use crate::parse::format::Context;
 use crate::parse::outline::find;
 use crate::parse::record::{Described, Object};
-use crate::redact::is_named_secret;
 
 /// The specs of all clusters in the text.
 #[derive(Clone, Default)]

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_redact::{is_host_variable, is_secret_variable};
 
 pub(super) use self::outside::without_own_hosts;
 use crate::model::cluster::Cluster;
@@ -19,7 +20,6 @@ use crate::model::graph::{Break, State};
 use crate::model::object_ref::ObjectRef;
 use crate::model::records::record_named;
 use crate::model::spec::{Content, Fingerprint, Node, Spec};
-use crate::redact::{is_host_variable, is_secret_variable};
 
 /// Words in the name of a variable whose address is not called: it is the program's own, or one that it accepts or passes on.
 const NOT_CALLED: [&str; 12] =

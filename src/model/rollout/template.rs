@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use porthole_base::span::{Seen, Span};
 use porthole_base::strings::LEFT_OUT;
+use porthole_redact as redact;
+use porthole_redact::MASK;
 
 use crate::model::quantity::milli;
 use crate::model::rollout::settings::{Setting, is_words, settings};
 use crate::model::spec::{Fingerprint, Form, Node, Spec, is_placeholder};
-use crate::redact::{self, MASK};
 
 /// A longer value does not fit into a sentence.
 const MAX_VALUE_LEN: usize = 160;

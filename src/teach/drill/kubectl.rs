@@ -28,12 +28,12 @@ mod warning;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
+use porthole_redact as redact;
 
 use crate::ingest::link_format::named::Named;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::scope::Reach;
-use crate::redact;
 use crate::report::Report;
 use crate::session::Session;
 use crate::teach::drill::answer::{Answer, Line, Lines};

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::without_ordinal;
+use porthole_redact::aliases::HideOptions;
 
 use crate::ingest::link_format::named::Named;
 use crate::ingest::prompt::prompted;
@@ -13,7 +14,6 @@ use crate::link::quotes::Quote;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
 use crate::parse::fence::is_fence;
-use crate::redact::aliases::HideOptions;
 use crate::report::Report;
 use crate::session::Session;
 use crate::teach::drill::Drill;

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::redact::aliases::HideOptions;
+use porthole_redact::aliases::HideOptions;
+
 use crate::ui::context::App;
 use crate::ui::route::Route;
 use crate::ui::state::view::View;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use js_sys::Promise;
 use porthole_base::i18n::{Phrase, Text};
+use porthole_redact::aliases::HideOptions;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
@@ -14,7 +15,6 @@ use crate::ingest::link_format::wrapped::file_of_link;
 use crate::layout::diagram::{DiagramRequest, diagram_request};
 use crate::layout::request::LayoutRequest;
 use crate::link::outgoing::contents::{MAX_INCIDENTS, Scope};
-use crate::redact::aliases::HideOptions;
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::lesson::homework::without_states;

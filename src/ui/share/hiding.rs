@@ -1,10 +1,10 @@
 //! The sender's masks and pseudonyms.
 
+use porthole_redact::aliases::{AliasKind, HideOptions, Replacement};
+use porthole_redact::masks::Masks;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::redact::aliases::{AliasKind, HideOptions, Replacement};
-use crate::redact::masks::Masks;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::share::strings as share;

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
+use porthole_redact::aliases::HideOptions;
+use porthole_redact::hit::Tally;
 
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::explain::journey::Subject;
@@ -13,8 +15,6 @@ use crate::link::notes::Notes;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::parse::correction::Correction;
-use crate::redact::aliases::HideOptions;
-use crate::redact::hit::Tally;
 use crate::ui::drill::state::DrillMsg;
 use crate::ui::input::Input;
 use crate::ui::lesson::class_state::ClassMsg;

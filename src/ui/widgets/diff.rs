@@ -54,7 +54,7 @@ fn hunk(app: &App, hunk: &Hunk) -> Html {
     let copied = app.state.copied.as_deref() == Some(&*lines);
     let word = app.t(if copied { page::COPIED } else { incidents::COPY_LINES });
     // A masked value must not end up in the user's file.
-    let can_copy = !lines.is_empty() && !lines.contains(crate::redact::MASK);
+    let can_copy = !lines.is_empty() && !lines.contains(porthole_redact::MASK);
     html! {
         <div class="diff">
             <div class="diff-head">

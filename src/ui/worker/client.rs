@@ -9,13 +9,13 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use porthole_base::CHECKED;
+use porthole_redact::masks::Masks;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ErrorEvent, File, MessageEvent, Worker};
 use yew::Callback;
 
-use crate::redact::masks::Masks;
 use crate::ui::worker::fault::{Fault, FaultKind};
 use crate::ui::worker::protocol::{Request, Response, decode, encode};
 

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use porthole_redact::aliases::Aliases;
+
 use crate::export::shared_comparison::{shared_sides, with_second_side};
 use crate::ingest::link_format::Payload;
 use crate::link::cover::CoverDraft;
 use crate::link::names::{aliases, aliases_in_order};
 use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::Scope;
-use crate::redact::aliases::Aliases;
 use crate::report::Report;
 use crate::teach::lesson::questions;
 use crate::ui::worker::masked::MaskedCopy;

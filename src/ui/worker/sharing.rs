@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_redact::aliases::{HideOptions, Replacement};
 use serde::{Deserialize, Serialize};
 
 use crate::compare::compare;
@@ -26,7 +27,6 @@ use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::{Contents, Scope};
 use crate::link::quotes::Quote;
 use crate::link::review::review_text;
-use crate::redact::aliases::{HideOptions, Replacement};
 use crate::report::{Report, stop_notices};
 use crate::teach::drill::make::shared_drill;
 use crate::teach::drill::sheet::Made;

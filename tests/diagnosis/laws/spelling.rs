@@ -1,6 +1,6 @@
 //! Spelling: another spelling of the same command changes neither the diagnosis nor the masks.
 
-use porthole::redact::mask_text;
+use porthole_redact::mask_text;
 use regex_lite::Regex;
 
 use super::*;

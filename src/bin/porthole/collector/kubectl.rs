@@ -14,9 +14,9 @@ use porthole::collect::logs::is_absent;
 use porthole::collect::query::Query;
 use porthole::collect::transcript::Transcript;
 use porthole::export::clean::printable;
-use porthole::redact;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_redact as redact;
 use signal_hook::consts::{SIGINT, SIGTERM};
 
 use super::client::Client;

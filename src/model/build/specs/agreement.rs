@@ -1,7 +1,8 @@
 //! Whether a table or a description agrees with a more detailed declaration of the same object.
 
+use porthole_redact::MASK;
+
 use crate::model::spec::{Content, Form, Node, Spec};
-use crate::redact::MASK;
 
 /// Fields that kubectl prints exactly as they are declared. It rewrites others, such as quantities and scripts.
 const VERBATIM: [&str; 10] =

@@ -4,9 +4,10 @@
 
 use std::collections::BTreeMap;
 
+use porthole_redact as redact;
+
 use crate::model::spec::{Content, Node, Spec};
 use crate::model::variables::expand;
-use crate::redact;
 
 /// The variables and arguments that have a reference, each masked after it was resolved. A variable is under its name.
 pub(super) fn variables(spec: &Spec) -> Vec<Node> {

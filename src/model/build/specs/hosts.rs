@@ -5,10 +5,10 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_redact as redact;
 
 use crate::model::graph::Address;
 use crate::model::spec::{Fingerprint, Node, Spec};
-use crate::redact;
 
 /// Last words of names under which a single word is an address.
 const ADDRESS_WORDS: [&str; 4] = ["url", "urls", "uri", "upstream"];

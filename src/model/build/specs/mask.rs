@@ -3,10 +3,10 @@
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_redact as redact;
+use porthole_redact::arguments::Arguments;
 
 use crate::model::spec::{Content, Fingerprint, Node, Spec};
-use crate::redact;
-use crate::redact::arguments::Arguments;
 
 type Masked = Vec<(Span, Fingerprint)>;
 

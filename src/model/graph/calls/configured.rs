@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
+use porthole_redact::is_host_variable;
 
 use crate::model::graph::Graph;
 use crate::model::graph::address::Address;
@@ -11,7 +12,6 @@ use crate::model::graph::calls::{Found, in_variable, of_variables};
 use crate::model::object_ref::ObjectRef;
 use crate::model::recognise::base_name;
 use crate::model::spec::{Node, Spec};
-use crate::redact::is_host_variable;
 
 /// How a workload reads a ConfigMap.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

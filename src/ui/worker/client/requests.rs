@@ -1,6 +1,7 @@
 //! One typed method for each request. `WorkerState` documents the results.
 
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_redact::hit::Tally;
 use wasm_bindgen::JsValue;
 
 use crate::explain::connection::Connection;
@@ -13,7 +14,6 @@ use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::redact::hit::Tally;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
 use crate::teach::lesson::{Question, Step};
