@@ -7,27 +7,6 @@ use porthole_codegen::code::Result;
 use porthole_codegen::files::{read, read_folder, read_tree, write};
 use porthole_codegen::{articles, components, flags, glossary, lesson, purposes, recognition, texts};
 
-#[path = "src/build/catalogue.rs"]
-mod compile;
-#[expect(dead_code, reason = "only the library evaluates facts")]
-#[path = "src/catalogue/fact.rs"]
-mod fact;
-#[path = "src/catalogue/index.rs"]
-mod index;
-#[expect(dead_code, reason = "only the library searches")]
-#[path = "src/catalogue/literals.rs"]
-mod literals;
-#[path = "src/catalogue/schema.rs"]
-mod schema;
-#[path = "src/catalogue/source.rs"]
-mod source;
-#[expect(dead_code, reason = "only the library matches patterns")]
-#[path = "src/catalogue/syntax.rs"]
-mod syntax;
-mod catalogue {
-    pub(crate) use super::fact;
-}
-
 #[path = "src/diagnose/cause.rs"]
 mod cause;
 #[path = "src/build/causes.rs"]
@@ -38,9 +17,6 @@ fn main() -> ExitCode {
 }
 
 fn generate() -> Result<()> {
-    let (entries, index) = compile::compile(compile::parse(&read_folder("src/catalogue/entries")?)?)?;
-    write("catalogue.json", entries)?;
-    write("catalogue.index", index)?;
     write("signs.rs", recognition::signs(&read("src/parse/formats/foreign/signs.yaml")?)?)?;
     write("columns.rs", recognition::columns(&read("src/parse/table/columns.yaml")?)?)?;
     let (products, records) = components::compile(&read_folder("src/model/components")?)?;
@@ -48,10 +24,7 @@ fn generate() -> Result<()> {
     write("records.rs", records)?;
     let mut files = read_tree(Path::new("src/diagnose"))?;
     files.retain(|file| !file.path.starts_with("src/diagnose/causes"));
-    write(
-        "causes.bin",
-        causes::compile(&read_folder("src/diagnose/causes")?, &compile::parse(&read_folder("src/catalogue/entries")?)?, &files)?,
-    )?;
+    write("causes.bin", causes::compile(&read_folder("src/diagnose/causes")?, &files)?)?;
     write("texts.rs", texts::modules("src/diagnose", &files)?)?;
     write("articles.rs", articles::articles(&read_folder("src/explain/articles")?)?)?;
     write("flags.rs", flags::tables(&read_folder("src/explain/flags/tables")?)?)?;

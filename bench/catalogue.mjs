@@ -1,7 +1,7 @@
-// The fixed strings that Porthole searches every log for. This follows `Pattern::anchor` and src/build/catalogue.rs.
+// The fixed strings that Porthole searches every log for. This follows `Pattern::anchor` and crates/catalogue/build/compile.rs.
 import { readdirSync, readFileSync } from 'node:fs';
 
-const FOLDER = new URL('../src/catalogue/entries/', import.meta.url);
+const FOLDER = new URL('../crates/catalogue/src/entries/', import.meta.url);
 const ANCHOR_LENGTH = 20;
 
 /** The value of each `patterns` key: a scalar, a list in brackets, or a list of lines. */

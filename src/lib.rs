@@ -50,9 +50,6 @@
 pub mod ingest; // unpacks archives and links, and decodes bytes into lines
 
 #[doc(hidden)]
-pub mod catalogue; // known error messages, with their causes and fixes
-
-#[doc(hidden)]
 pub mod parse; // recognises output formats and reads them into records
 
 #[doc(hidden)]

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use porthole::catalogue::entries::{entries, entry};
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::diagnose::rules::RULES;
 use porthole::ingest::link_format::Payload;
@@ -17,6 +16,7 @@ use porthole::session::Session;
 use porthole::teach::drill::Drill;
 use porthole::ui::saved::session_file;
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_catalogue::entries::{entries, entry};
 use serde_json::{Map, Value, json};
 
 mod calls;

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use porthole_catalogue::entries::entry;
 use porthole_codegen::code::{File, Result, capitalised};
 
 use super::cause::Causes;
-use super::schema::Definition;
 
 /// `texts` are the YAML files of the rules.
-pub(crate) fn compile(files: &[File], entries: &[Definition], texts: &[File]) -> Result<Vec<u8>> {
+pub(crate) fn compile(files: &[File], texts: &[File]) -> Result<Vec<u8>> {
     let mut all = Vec::new();
     let mut replaced = BTreeSet::new();
     for file in files {
@@ -18,7 +18,7 @@ pub(crate) fn compile(files: &[File], entries: &[Definition], texts: &[File]) ->
                     if !replaced.insert(name.clone()) {
                         return Err(format!("two lists replace {name}").into());
                     }
-                    *name = template(name, entries, texts).ok_or_else(|| format!("no fix is called {name}"))?;
+                    *name = template(name, texts).ok_or_else(|| format!("no fix is called {name}"))?;
                 }
                 complete_causes(list)?;
             }
@@ -38,9 +38,9 @@ fn complete_causes(list: &mut Causes) -> Result<()> {
     Ok(())
 }
 
-fn template(name: &str, entries: &[Definition], texts: &[File]) -> Option<String> {
+fn template(name: &str, texts: &[File]) -> Option<String> {
     let Some((stem, key)) = name.split_once('.') else {
-        return Some(entries.iter().find(|entry| entry.id == name)?.en.as_ref()?.fix.clone());
+        return Some(entry(name)?.en.fix.to_owned());
     };
     let file: serde_yaml_ng::Value = serde_yaml_ng::from_str(&texts.iter().find(|file| file.stem() == stem)?.text).ok()?;
     Some(file.get("en")?.get(key)?.as_str()?.to_owned())

@@ -23,9 +23,9 @@ use std::cell::LazyCell;
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::truncate;
+use porthole_catalogue::schema::Speaker;
 
 pub(super) use self::steps::{ask_speaker, find_name};
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::advise::lookup::Lookup;
 use crate::diagnose::command::Call;

@@ -5,9 +5,10 @@ mod draft;
 pub mod hazard;
 pub mod phase;
 
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::schema::{Site, Tag};
+
 pub(crate) use self::draft::Draft;
-use crate::catalogue::chain::Chain;
-use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::candidate::hazard::Hazard;
 use crate::diagnose::command::{Command, Suggestion};

@@ -1,8 +1,7 @@
 //! The schema of the files in `causes/`, documented in `docs/catalogue.md`. `build.rs` shares this file.
 
+use porthole_catalogue::fact::Fact;
 use serde::{Deserialize, Serialize};
-
-use crate::catalogue::fact::Fact;
 
 /// The possible causes of a fault, the most common first.
 #[derive(Debug, Default, Deserialize, Serialize)]

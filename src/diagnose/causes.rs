@@ -18,9 +18,10 @@ pub(crate) fn of_rule(id: &str) -> Option<&'static Causes> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_catalogue::fact::Topic;
+    use porthole_catalogue::terms::TERMS;
+
     use super::ALL;
-    use crate::catalogue::fact::Topic;
-    use crate::catalogue::terms::TERMS;
 
     #[test]
     fn facts_name_known_terms() {

@@ -1,8 +1,8 @@
 //! Everything that a rule declares, in one value.
 
 use porthole_base::i18n::Text;
+use porthole_catalogue::schema::{Site, Tag};
 
-use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::candidate::phase::Phase;
@@ -125,8 +125,9 @@ pub(crate) struct Story {
 
 #[cfg(test)]
 mod tests {
-    use crate::catalogue::entries::{entries, entry};
-    use crate::catalogue::schema::Tag;
+    use porthole_catalogue::entries::{entries, entry};
+    use porthole_catalogue::schema::Tag;
+
     use crate::diagnose::RULES;
     use crate::diagnose::candidate::depth::Depth;
 

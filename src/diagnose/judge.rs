@@ -5,7 +5,8 @@ pub(super) mod errors;
 mod unproved;
 mod waits;
 
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::judge::all_clear::Doubt;
 use crate::diagnose::judge::errors::ErrorGroup;
 use crate::diagnose::merge::{is_possible_fault, shows_objects};

@@ -12,10 +12,11 @@ mod traces;
 
 use std::cmp::Reverse;
 
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::candidate::Reading;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;

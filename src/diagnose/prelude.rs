@@ -3,8 +3,8 @@
 pub(crate) use porthole_base::kind::Kind;
 pub(crate) use porthole_base::order::SharedSort;
 pub(crate) use porthole_base::pod_status::PodState;
+pub(crate) use porthole_catalogue::schema::{Site, Tag};
 
-pub(crate) use crate::catalogue::schema::{Site, Tag};
 pub(crate) use crate::diagnose::candidate::depth::Depth;
 pub(crate) use crate::diagnose::candidate::hazard::LastResort;
 pub(crate) use crate::diagnose::candidate::phase::Phase;

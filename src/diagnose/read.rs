@@ -15,11 +15,11 @@ use std::collections::BTreeSet;
 use porthole_base::command_line::clients::NETWORK_CLIENTS;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_catalogue::Circumstances;
+use porthole_catalogue::chain::{self, Chain};
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::{Speaker, Tag};
 
-use crate::catalogue::Circumstances;
-use crate::catalogue::chain::{self, Chain};
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::providers::UsualProviders;
 use crate::diagnose::read::facts::Facts;

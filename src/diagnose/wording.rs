@@ -8,8 +8,8 @@ pub mod short_why;
 use std::borrow::Cow;
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_catalogue::entry::{Entry, EntryText, slots};
 
-use crate::catalogue::entry::{Entry, EntryText, slots};
 use crate::diagnose::command::Command;
 use crate::diagnose::texts::GUESSES;
 use crate::model::graph::Port;

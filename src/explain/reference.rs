@@ -11,8 +11,8 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::strings::contains_word;
 use porthole_base::{phrase, text};
+use porthole_catalogue::{Circumstances, find};
 
-use crate::catalogue::{Circumstances, find};
 use crate::diagnose::render::entry::texts;
 use crate::diagnose::rules::RULES;
 use crate::explain::article::Article;

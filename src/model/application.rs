@@ -1,6 +1,7 @@
 //! Distinguishes applications from the components of a cluster.
 
-use crate::catalogue::{Circumstances, KnownSentence, Meaning, look_up, look_up_for_application};
+use porthole_catalogue::{Circumstances, KnownSentence, Meaning, look_up, look_up_for_application};
+
 use crate::model::cluster::Cluster;
 use crate::model::component::{Recognised, Role};
 use crate::model::log_fact::LogFact;

@@ -3,9 +3,9 @@
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
 use porthole_base::time::Stamp;
+use porthole_catalogue::code_name::{self, CodeName};
+use porthole_catalogue::{Circumstances, Meaning, chain};
 
-use crate::catalogue::code_name::{self, CodeName};
-use crate::catalogue::{Circumstances, Meaning, chain};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 pub use crate::parse::record::Level;
@@ -128,13 +128,13 @@ impl LogFact {
 
     /// The meaning of its last line, if the catalogue has it.
     pub fn meaning(&self) -> Option<Meaning> {
-        crate::catalogue::find(&self.message, self.circumstances())
+        porthole_catalogue::find(&self.message, self.circumstances())
     }
 
     /// Its meaning, if its reader has recognised it.
     pub(crate) fn stated_meaning(&self, cluster: &Cluster) -> Option<Meaning> {
         let slots = cluster.provenance.series(self.span)?.values.clone()?;
-        Some(Meaning { entry: crate::catalogue::entries::entry(&self.signature)?, slots })
+        Some(Meaning { entry: porthole_catalogue::entries::entry(&self.signature)?, slots })
     }
 
     pub(super) fn circumstances(&self) -> Circumstances<'_> {

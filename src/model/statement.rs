@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
+use porthole_catalogue::level::Level;
 
-use crate::catalogue::level::Level;
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;

@@ -6,8 +6,8 @@ use porthole_base::command_line::CommandLine;
 use porthole_base::phrase;
 use porthole_base::shell_kind::Shell;
 use porthole_base::span::Span;
+use porthole_catalogue::complaint::speaks_of_trouble;
 
-use crate::catalogue::complaint::speaks_of_trouble;
 use crate::ingest::clean::indent;
 use crate::ingest::command::Command;
 use crate::ingest::prompt::{host_of_prompt, prompted};

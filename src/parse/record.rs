@@ -3,8 +3,8 @@
 
 use porthole_base::span::{Seen, Span};
 use porthole_base::tree::{Place, Value};
+pub use porthole_catalogue::level::Level;
 
-pub use crate::catalogue::level::Level;
 use crate::parse::formats::alerts::Alert;
 use crate::parse::outline::Field;
 

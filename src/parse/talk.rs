@@ -1,8 +1,8 @@
 //! Lines that a person has put between outputs.
 
 use porthole_base::failure::{Strength, has_phrase};
+use porthole_catalogue::complaint::is_of_people;
 
-use crate::catalogue::complaint::is_of_people;
 use crate::parse::log::begin::is_prose;
 use crate::parse::log::shapes::line;
 use crate::parse::table::header::header;

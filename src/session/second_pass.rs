@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::{Seen, SourceId, Span};
+use porthole_catalogue::distinct_fault;
+use porthole_catalogue::level::Level;
 
-use crate::catalogue::distinct_fault;
-use crate::catalogue::level::Level;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Severity;
 use crate::diagnose::result::verdict::Verdict;

@@ -1,7 +1,7 @@
 //! Rules for the code that decides a diagnosis.
 
-use porthole::catalogue::entries::entry;
 use porthole::diagnose::rules::RULES;
+use porthole_catalogue::entries::entry;
 
 use super::{first_word, report, words};
 use crate::support::prose::is_han;

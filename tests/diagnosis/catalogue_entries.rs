@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use porthole::catalogue::entries::{entries, entry};
-use porthole::catalogue::entry::{Command, Entry, EntryText, Harm, slots};
-use porthole::catalogue::{Circumstances, find, slot_names};
 use porthole::diagnose::rules::RULES;
+use porthole_catalogue::entries::{entries, entry};
+use porthole_catalogue::entry::{Command, Entry, EntryText, Harm, slots};
+use porthole_catalogue::{Circumstances, find, slot_names};
 
 use crate::support::catalogue::{definitions, parse};
 
@@ -153,11 +153,11 @@ fn every_pattern_filled_in_finds_its_entry() {
         let circumstances =
             Circumstances { program: entry.by.first().copied(), reason: entry.reason.first().copied(), ..Default::default() };
         let breach = |pattern: &&str| {
-            let found = porthole::catalogue::look_up(&filled_in(pattern), circumstances);
+            let found = porthole_catalogue::look_up(&filled_in(pattern), circumstances);
             let id = found.meaning.map_or("", |it| it.entry.id);
             // A fallback yields to any other entry, and a twin for other speakers may have the same words.
             let may_yield =
-                !id.is_empty() && (entry.general || entry.by == [porthole::catalogue::PEOPLE] || speakers[id] != speakers[entry.id]);
+                !id.is_empty() && (entry.general || entry.by == [porthole_catalogue::PEOPLE] || speakers[id] != speakers[entry.id]);
             let is_found = if entry.id.is_empty() { found.sign == entry.sign } else { id == entry.id || may_yield };
             (!is_found).then(|| format!("`{pattern}` finds {id:?}"))
         };
@@ -168,7 +168,7 @@ fn every_pattern_filled_in_finds_its_entry() {
 #[test]
 fn every_pattern_has_a_literal_of_six_bytes() {
     each(|entry| {
-        let short = entry.says.iter().filter(|says| porthole::catalogue::anchor(says).len() < 6);
+        let short = entry.says.iter().filter(|says| porthole_catalogue::anchor(says).len() < 6);
         short.map(|says| format!("`{says}` has no six signs in a row to be looked for")).collect()
     });
 }

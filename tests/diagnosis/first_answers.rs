@@ -5,12 +5,12 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use porthole::catalogue::anchor;
 use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
 use porthole::export::line::Line;
 use porthole::session::Session;
 use porthole_base::i18n::Lang;
+use porthole_catalogue::anchor;
 
 use crate::support::catalogue::areas;
 use crate::support::fixture::fixture;

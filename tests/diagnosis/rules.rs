@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::support::fixture::{fixture, is_recording, record, verdict};
-use crate::support::parallel;
-use porthole::catalogue::entries::entry;
 use porthole::diagnose::result::finding::{Finding, Severity};
 use porthole::diagnose::rules::RULES;
 use porthole::session::Session;
+use porthole_catalogue::entries::entry;
+
+use crate::support::fixture::{fixture, is_recording, record, verdict};
+use crate::support::parallel;
 
 /// `RULE=id` limits these tests to the inputs of one rule.
 #[expect(clippy::disallowed_methods, reason = "the ban on reading the environment is for the library")]

@@ -6,8 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use porthole::catalogue::PEOPLE;
-use porthole::catalogue::entries::entries;
 use porthole::ingest::window::Window;
 use porthole::parse::format::{Context, Sink};
 use porthole::parse::log::said::time_of_line;
@@ -15,6 +13,8 @@ use porthole::parse::log::shapes::line;
 use porthole::parse::reader::{Read, read};
 use porthole::parse::record::{LogLine, Record};
 use porthole_base::span::{SourceId, Span};
+use porthole_catalogue::PEOPLE;
+use porthole_catalogue::entries::entries;
 use proptest::prelude::*;
 
 use crate::support::fixture::Cases;

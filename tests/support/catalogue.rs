@@ -1,11 +1,11 @@
 //! The catalogue's source files, including samples, parsed by the same code as in the build script.
 
 #[expect(dead_code, reason = "only the library evaluates facts")]
-#[path = "../../src/catalogue/fact.rs"]
+#[path = "../../crates/catalogue/src/fact.rs"]
 mod fact;
-#[path = "../../src/catalogue/schema.rs"]
+#[path = "../../crates/catalogue/src/schema.rs"]
 mod schema;
-#[path = "../../src/catalogue/source.rs"]
+#[path = "../../crates/catalogue/build/source.rs"]
 mod source;
 
 use std::sync::LazyLock;
@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 pub(crate) use schema::{Definition, Group, Next, Role, Severity, Speaker, Speakers, Tag};
 pub(crate) use source::parse;
 
-pub const FOLDER: &str = "src/catalogue/entries";
+pub const FOLDER: &str = "crates/catalogue/src/entries";
 
 /// The entries of each file, with the file's name without its extension.
 pub(crate) fn areas() -> Vec<(String, Vec<Definition>)> {

@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-use porthole::catalogue::entries::entry;
 use porthole::diagnose::result::finding::Severity;
 use porthole::diagnose::rules::RULES;
 use porthole::export::clean::printable;
@@ -26,6 +25,7 @@ use porthole::session::Session;
 use porthole::session::unread::has_only_unrendered;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_catalogue::entries::entry;
 
 use crate::analysis::analyze_masked;
 use crate::namespaces::{choose_namespace, namespaces};

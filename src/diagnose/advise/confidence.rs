@@ -1,6 +1,7 @@
 //! Keeps "certain" for a cause that the text proves. This runs after the ranking, so it changes no severity and no order.
 
-use crate::catalogue::chain::Fit;
+use porthole_catalogue::chain::Fit;
+
 use crate::diagnose::advise::causes::alternatives;
 use crate::diagnose::prelude::*;
 use crate::diagnose::wording::short_why::offers_guess;

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use porthole_base::strings::without_minute;
+use porthole_catalogue::Meaning;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::{Harm, fill_slots};
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::Meaning;
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::{Harm, fill_slots};
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::change::RECENT_CHANGE_SECS;
 use crate::diagnose::advise::mentioned;
 use crate::diagnose::advise::steps::{Advice, ask_speaker};

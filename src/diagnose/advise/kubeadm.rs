@@ -1,6 +1,7 @@
 //! Keeps kubeadm's commands away from what kubeadm does not manage. Every fix passes through here.
 
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_kubeadm as texts;
 use crate::model::application::is_system_namespace;

@@ -1,8 +1,8 @@
 //! Objects in the text that a message refers to by address.
 
 use porthole_base::span::Span;
+use porthole_catalogue::target::PORTS;
 
-use crate::catalogue::target::PORTS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_mentioned as texts;
 use crate::model::query::pods as queries;

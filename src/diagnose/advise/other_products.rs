@@ -1,8 +1,8 @@
 //! Leaves out the sentences about a product, language, runtime or distribution that the input rules out. Only templates are read.
 
 use porthole_base::sentences::sentences;
+use porthole_catalogue::terms::{Family, TERMS, Term, named_in};
 
-use crate::catalogue::terms::{Family, TERMS, Term, named_in};
 use crate::diagnose::read::facts::Facts;
 use crate::diagnose::wording::Wording;
 

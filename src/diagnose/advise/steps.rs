@@ -1,9 +1,10 @@
 //! The commands for a finding from the catalogue. Those that cannot work for the message's source, or while the API server is down, are
 //! left out.
 
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::{Command as Template, Entry, fill_slots, slots};
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::{Command as Template, Entry, fill_slots, slots};
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::command::{Call, Program};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::{Message, Record};

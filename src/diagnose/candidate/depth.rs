@@ -1,6 +1,6 @@
 //! How much a finding explains. Each rule declares its depth; that of a catalogue entry follows from its role.
 
-use crate::catalogue::schema::Role;
+use porthole_catalogue::schema::Role;
 
 /// How much a finding explains. A deeper finding about an object is the cause of a shallower one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

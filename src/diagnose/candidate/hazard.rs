@@ -1,6 +1,7 @@
 //! The marks on advice that can do harm. A rule or an entry sets them, and `advise::safety` decides whether the advice is given.
 
-pub(crate) use crate::catalogue::schema::Needs;
+pub(crate) use porthole_catalogue::schema::Needs;
+
 use crate::diagnose::wording::Wording;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

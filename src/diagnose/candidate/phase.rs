@@ -1,10 +1,10 @@
 //! What fails for the object of a candidate. A cause explains only what fails in the same phase.
 
 use porthole_base::pod_status::PodState;
+use porthole_catalogue::probe::Probe;
+use porthole_catalogue::schema::Speaker;
 
 use self::Phase::{Configure, Create, Expose, Mount, Pull, Ready, Run, Sandbox, Schedule, Stop};
-use crate::catalogue::probe::Probe;
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::prelude::{Candidate, Depth, Input, Kind, Pod, Site};
 use crate::diagnose::read::Message;
 use crate::model::identity::runs_pods;

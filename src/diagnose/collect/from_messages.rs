@@ -1,9 +1,10 @@
 //! An open message with a meaning → a candidate, with the severity and confidence that the text supports.
 
-use crate::catalogue::chain::{Chain, Fit};
-use crate::catalogue::entry::Harm;
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Role, Speaker};
+use porthole_catalogue::chain::{Chain, Fit};
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::{Role, Speaker};
+
 use crate::diagnose::RULES;
 use crate::diagnose::candidate::Reading;
 use crate::diagnose::collect::self_reported;

@@ -1,12 +1,12 @@
 //! An unrecognised error at the end of a typed command. The user pasted it to ask about it, so it is an incident if nothing else is.
 
 use porthole_base::strings::truncate;
+use porthole_catalogue::Meaning;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::Meaning;
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entries::entry;
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::collect::from_messages;
 use crate::diagnose::read::innermost_error::headline;

@@ -4,11 +4,11 @@
 use porthole_base::kind::Kind;
 use porthole_base::strings::truncate;
 use porthole_base::time::age;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::{Circumstances, Meaning, find};
 
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entries::entry;
-use crate::catalogue::level::Level;
-use crate::catalogue::{Circumstances, Meaning, find};
 use crate::diagnose::read::standing::{RECENT_SECS, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;

@@ -1,7 +1,8 @@
 //! Consequences that several rules share. Each function says why an effect follows from a cause; `None` if it does not.
 
-use crate::catalogue::eviction::{Pressure, pressures};
-use crate::catalogue::said::Said;
+use porthole_catalogue::eviction::{Pressure, pressures};
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, refusal};

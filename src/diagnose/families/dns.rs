@@ -1,6 +1,7 @@
 //! The DNS pods of the cluster, and the signs that a program fails because they are down.
 
-use crate::catalogue::probe::{Answer, Probe, answer};
+use porthole_catalogue::probe::{Answer, Probe, answer};
+
 use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::unresolved_service;

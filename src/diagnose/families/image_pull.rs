@@ -1,12 +1,12 @@
 //! Why an image was not pulled, by the catalogue entry that explains the error.
 
 use porthole_base::span::Seen;
+use porthole_catalogue::Circumstances;
+use porthole_catalogue::chain::{self, Context};
+use porthole_catalogue::container_start::{self, Setback, setback};
+pub(crate) use porthole_catalogue::schema::PullFailure as Refusal;
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::Circumstances;
-use crate::catalogue::chain::{self, Context};
-use crate::catalogue::container_start::{self, Setback, setback};
-pub(crate) use crate::catalogue::schema::PullFailure as Refusal;
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::{Command, command};
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;

@@ -1,7 +1,8 @@
 //! Errors of kubectl about the connection to the API server.
 
-use crate::catalogue::server_answer::is_answer;
-use crate::catalogue::{Circumstances, look_up};
+use porthole_catalogue::server_answer::is_answer;
+use porthole_catalogue::{Circumstances, look_up};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::finding::Place;
 use crate::diagnose::texts::families_kubectl_errors as texts;

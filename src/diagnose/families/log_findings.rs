@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use porthole_base::strings::{shorten, truncate};
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::entry::Harm;
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entry::Harm;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_log_findings as texts;

@@ -1,6 +1,7 @@
 //! Autoscalers that wait for a metrics API.
 
-use crate::catalogue::said::Said;
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_metrics as texts;
 

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalogue::scheduler::Detail;
+use porthole_catalogue::scheduler::Detail;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, Waiting, refusal};
 pub use crate::diagnose::read::scheduler::{Stuck, Verdict};

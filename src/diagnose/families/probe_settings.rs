@@ -1,9 +1,9 @@
 //! Probes that fail because of their own settings: the wrong port, the wrong protocol, or too little time to start.
 
 use porthole_base::span::Seen;
+use porthole_catalogue::probe::{Answer, Probe, answer};
+use porthole_catalogue::said::Said;
 
-use crate::catalogue::probe::{Answer, Probe, answer};
-use crate::catalogue::said::Said;
 use crate::diagnose::families::probes::{budget_of, failed_probe};
 use crate::diagnose::families::termination::out_of_memory;
 use crate::diagnose::read::Input;

@@ -1,6 +1,7 @@
 //! The objects around a failing one that the text does not show, and that may hold the cause.
 
-use crate::catalogue::mention::missing;
+use porthole_catalogue::mention::missing;
+
 use crate::diagnose::prelude::*;
 use crate::model::graph::{Relation, State};
 

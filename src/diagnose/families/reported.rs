@@ -1,6 +1,7 @@
 //! The symptoms that the user reports: a check that they ran, their own failed request, or an alert.
 
-use crate::catalogue::entry::Harm;
+use porthole_catalogue::entry::Harm;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::model::statement::Carrier;

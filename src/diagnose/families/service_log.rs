@@ -1,10 +1,10 @@
 //! The services of a node: what each is for, whether it has recovered, and what follows if not.
 
 use porthole_base::span::Span;
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::level::Level;
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::level::Level;
 use crate::diagnose::families::consequences::kubeadm_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::starts_after;

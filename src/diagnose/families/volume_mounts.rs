@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalogue::mention::mention;
-use crate::catalogue::said::Said;
+use porthole_catalogue::mention::mention;
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::prelude::*;
 use crate::model::event::Event;
 use crate::model::query::pods::pod_status;

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::span::Span;
+use porthole_catalogue::webhook_call::FailedCall;
 
-use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_webhook as texts;
 

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::families::log_findings::is_about_pod;
 use crate::diagnose::families::service_log::last_word;
 use crate::diagnose::join::Edge;

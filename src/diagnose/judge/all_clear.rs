@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::Harm;
 
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::Harm;
 use crate::diagnose::families::dns::no_nodes;
 use crate::diagnose::families::log_findings::NO_LOG;
 use crate::diagnose::families::reported::is_failed_check;

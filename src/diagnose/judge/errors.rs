@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::order::SharedSort;
 use porthole_base::strings::{template_of, truncate};
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::gate::is_of_collector;
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::all_clear::stalled_work;

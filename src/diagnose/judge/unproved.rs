@@ -1,7 +1,8 @@
 //! What the user chose to give, and what shows neither a fault nor health. The all-clear must account for it.
 
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::Harm;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::Harm;
+
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::judge::Ranked;
 use crate::diagnose::judge::all_clear::Doubt;

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::stem_of;
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
 use crate::model::spec::may_be_same_namespace;

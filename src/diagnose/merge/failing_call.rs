@@ -1,6 +1,7 @@
 //! Gives a candidate the edge on which its message says that a call fails.
 
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::{service_in_slot, targets, unresolved_service};

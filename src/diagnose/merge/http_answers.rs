@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::catalogue::entry::Harm;
-use crate::catalogue::schema::Site;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::schema::Site;
+
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::merge::duplicates::{Objects, absorb};

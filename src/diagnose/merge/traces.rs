@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::SourceId;
+use porthole_catalogue::target::server_of_exception;
 
-use crate::catalogue::target::server_of_exception;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::standing::MAX_TRACE_LINES;

@@ -1,6 +1,7 @@
 //! A small paste tells one story: the user has followed a symptom to its cause, so the cause comes first.
 
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::join::paste::MAX_INCIDENTS;
 use crate::diagnose::prelude::*;

@@ -6,11 +6,11 @@ use std::cell::OnceCell;
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::contains_word;
+use porthole_catalogue::fact::{Fact, Topic};
+use porthole_catalogue::schema::Speaker;
+use porthole_catalogue::target::{Target, kubelet_in};
+use porthole_catalogue::terms::{Family, TERMS, Term, shown_in};
 
-use crate::catalogue::fact::{Fact, Topic};
-use crate::catalogue::schema::Speaker;
-use crate::catalogue::target::{Target, kubelet_in};
-use crate::catalogue::terms::{Family, TERMS, Term, shown_in};
 use crate::diagnose::read::speaker::{container_of, is_outside_pods};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Record};

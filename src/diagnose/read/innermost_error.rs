@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use crate::catalogue::complaint::tells_of_failure;
+use porthole_catalogue::complaint::tells_of_failure;
 
 /// Minimum length of a reason: `not found` alone is not informative.
 const MIN_REASON_LEN: usize = 24;

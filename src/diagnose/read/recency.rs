@@ -1,8 +1,8 @@
 //! How long ago a container exited or a pod was evicted, and which of several events is the newest.
 
 use porthole_base::time::Stamp;
+use porthole_catalogue::container_start::{Setback, setback};
 
-use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::Input;
 use crate::diagnose::read::standing::is_old;
 use crate::model::cluster::{Cluster, Other};

@@ -4,9 +4,9 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
+use porthole_catalogue::scheduler::{self, Summary};
+pub(crate) use porthole_catalogue::scheduler::{Reason, RefusalReason};
 
-use crate::catalogue::scheduler::{self, Summary};
-pub(crate) use crate::catalogue::scheduler::{Reason, RefusalReason};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::pod::Pod;

@@ -2,9 +2,9 @@
 
 use porthole_base::command_line::clients::NETWORK_CLIENTS;
 use porthole_base::kind::Kind;
+use porthole_catalogue::schema::Speaker;
+use porthole_catalogue::{OWN_SHELL, PEOPLE, container_start};
 
-use crate::catalogue::schema::Speaker;
-use crate::catalogue::{OWN_SHELL, PEOPLE, container_start};
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::object_of_log;
 use crate::model::cluster::Cluster;

@@ -24,10 +24,10 @@ pub(crate) use logs::{ends_log, object_of_log, starts_after};
 use porthole_base::kind::Kind;
 use porthole_base::span::{SourceId, Span};
 use porthole_base::time::Stamp;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::schema::Role;
 
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::schema::Role;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::recency::{ended_ago, is_deletion_recent, recovered_secs};
 use crate::diagnose::recovery::decision::end_of_run;

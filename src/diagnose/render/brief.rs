@@ -7,8 +7,8 @@ use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::sentences::MAX_BRIEF_CHARS;
 use porthole_base::strings::truncate;
+use porthole_catalogue::brief::main_part;
 
-use crate::catalogue::brief::main_part;
 use crate::diagnose::prelude::*;
 use crate::diagnose::render::title::capitalize;
 use crate::diagnose::texts::BRIEFS;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_catalogue::PEOPLE;
 
-use crate::catalogue::PEOPLE;
 use crate::diagnose::render::checked_references;
 use crate::model::cluster::Cluster;
 use crate::model::query::pods::list_names;

@@ -1,9 +1,8 @@
 //! The texts of a catalogue entry on its own, for the reference.
 
 use porthole_base::i18n::Phrase;
-
-use crate::catalogue::entries::entry;
-use crate::catalogue::entry::EntryText;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::entry::EntryText;
 
 /// Title, reason and fix of a catalogue entry.
 pub fn texts(id: &str) -> Option<[Phrase; 3]> {

@@ -1,9 +1,9 @@
 //! The errors that are in no finding, as the report lists them.
 
 use porthole_base::phrase;
+use porthole_catalogue::PEOPLE;
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::PEOPLE;
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::advise::ask_speaker;
 use crate::diagnose::judge::errors::ErrorGroup;
 use crate::diagnose::read::standing::Standing;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use porthole_base::span::Span;
+use porthole_catalogue::fixed_words;
 
-use crate::catalogue::fixed_words;
 use crate::diagnose::families::container_start::start_error;
 use crate::diagnose::families::image_pull::named_registry;
 use crate::diagnose::families::last_run::merely_finishes;

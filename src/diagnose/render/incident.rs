@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_catalogue::schema::Tag;
 
-use crate::catalogue::schema::Tag;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::command::complete::Completer;

@@ -3,8 +3,8 @@
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::strings::truncate;
+use porthole_catalogue::schema::{Speaker, Tag};
 
-use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::reported::{failed_request, is_reported, namespace_of};
 use crate::diagnose::join::Edge;

@@ -8,9 +8,9 @@ use std::ops::Range;
 use porthole_base::failure::{Strength, has_phrase};
 use porthole_base::order::SharedSort;
 use porthole_base::strings::cells_of;
+use porthole_catalogue::fixed_words;
+use porthole_catalogue::schema::Role;
 
-use crate::catalogue::fixed_words;
-use crate::catalogue::schema::Role;
 use crate::diagnose::read::innermost_error::innermost;
 
 const GAP: &str = " … ";

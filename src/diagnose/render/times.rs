@@ -3,8 +3,8 @@
 use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_base::time::{Clock, Stamp};
+use porthole_catalogue::probe::Probe;
 
-use crate::catalogue::probe::Probe;
 use crate::diagnose::candidate::phase::of_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::outage_of;

@@ -3,8 +3,8 @@
 use porthole_base::i18n::{Phrase, fill};
 use porthole_base::phrase;
 use porthole_base::placeholders::as_rendered;
+use porthole_catalogue::entry::{fill_slots, remove_spaces_in_chinese};
 
-use crate::catalogue::entry::{fill_slots, remove_spaces_in_chinese};
 use crate::diagnose::command::complete::quote_in;
 use crate::diagnose::render::title::with_subject;
 use crate::diagnose::result::fix::Fix;

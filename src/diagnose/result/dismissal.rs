@@ -1,8 +1,8 @@
 //! Findings that the user has set aside, so that a known oddity does not hide the next fault.
 
+use porthole_catalogue::entries::entry;
 use serde::{Deserialize, Serialize};
 
-use crate::catalogue::entries::entry;
 use crate::diagnose::result::finding::Finding;
 use crate::model::object_ref::ObjectRef;
 

@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::schema::Tag;
 use serde::{Deserialize, Serialize};
 
-use crate::catalogue::entries::entry;
-use crate::catalogue::schema::Tag;
 use crate::diagnose::recovery::PastIncident;
 use crate::diagnose::result::edit::Edit;
 use crate::diagnose::result::marks::{Essentials, Marks, Reported};

@@ -2,8 +2,8 @@
 //! the whole control plane, with `<invalid>` as the residual time of expired ones.
 
 use porthole_base::time::Stamp;
+use porthole_catalogue::validity::Validity;
 
-use crate::catalogue::validity::Validity;
 use crate::diagnose::command::complete::is_managed_host;
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::families::log_findings;

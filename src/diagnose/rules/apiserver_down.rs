@@ -1,6 +1,7 @@
 //! kubectl cannot reach the API server: the connection is refused or times out, or the name is unknown.
 
-use crate::catalogue::connection::Failure;
+use porthole_catalogue::connection::Failure;
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_down as texts;

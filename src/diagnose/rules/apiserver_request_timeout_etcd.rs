@@ -1,6 +1,7 @@
 //! etcd does not answer the API server in time.
 
-use crate::catalogue::said::Said;
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::families::kubectl_errors::has_signal;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;

@@ -1,6 +1,7 @@
 //! The API server, or the load balancer in front of it, answers 503.
 
-use crate::catalogue::server_answer::Request;
+use porthole_catalogue::server_answer::Request;
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_unavailable as texts;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalogue::argo::{SyncEvent, sync_event};
+use porthole_catalogue::argo::{SyncEvent, sync_event};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_argo_sync_repeats as texts;
 use crate::model::event::Event;

@@ -1,8 +1,8 @@
 //! Calico nodes do not exchange routes, because their BGP sessions are down.
 
 use porthole_base::span::Span;
+use porthole_catalogue::said::Said;
 
-use crate::catalogue::said::Said;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_bgp_not_established as texts;
 use crate::model::event::Event;

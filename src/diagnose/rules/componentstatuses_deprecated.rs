@@ -1,6 +1,7 @@
 //! `kubectl get cs` shows scheduler and controller manager as unhealthy although they run.
 
-use crate::catalogue::connection::{Failure, host_on_port};
+use porthole_catalogue::connection::{Failure, host_on_port};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_componentstatuses_deprecated as texts;
 

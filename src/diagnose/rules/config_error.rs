@@ -1,8 +1,8 @@
 //! A container cannot be created from its configuration: a ConfigMap, Secret or key is missing.
 
 use porthole_base::span::Seen;
+use porthole_catalogue::container_start::{Setback, setback};
 
-use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;

@@ -1,6 +1,7 @@
 //! DNS cannot start, and the list of all pods shows no network plugin.
 
-use crate::catalogue::scheduler;
+use porthole_catalogue::scheduler;
+
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::prelude::*;

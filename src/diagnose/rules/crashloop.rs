@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::i18n::thousands;
 use porthole_base::span::{Seen, Span};
 use porthole_base::strings::{has_random_end, truncate, without_generated};
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::container_start;
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::container_start;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::is_job_finished;
 use crate::diagnose::families::last_run::{back_off_secs, probe_in_time};

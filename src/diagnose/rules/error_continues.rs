@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::strings::truncate;
+use porthole_catalogue::entry::Harm;
 
-use crate::catalogue::entry::Harm;
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::log_findings::quote_error;
 use crate::diagnose::families::survey::survey;

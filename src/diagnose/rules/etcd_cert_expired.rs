@@ -1,6 +1,7 @@
 //! etcd, or a client or peer of it, rejects a certificate.
 
-use crate::catalogue::stated::states;
+use porthole_catalogue::stated::states;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_cert_expired as texts;

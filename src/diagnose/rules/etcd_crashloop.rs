@@ -1,6 +1,7 @@
 //! An etcd pod is not ready.
 
-use crate::catalogue::said::Said;
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::families::{log_findings, static_pod};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_crashloop as texts;

@@ -2,8 +2,8 @@
 
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_catalogue::said::Said;
 
-use crate::catalogue::said::Said;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hpa_container_without_request as texts;

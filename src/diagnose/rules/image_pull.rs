@@ -1,6 +1,7 @@
 //! An image cannot be pulled.
 
-use crate::catalogue::container_start::{Setback, setback};
+use porthole_catalogue::container_start::{Setback, setback};
+
 use crate::diagnose::families::image_pull::{image_to_pull, pull_error};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_pull as texts;

@@ -1,7 +1,8 @@
 //! kubeadm stopped: a preflight check failed, the token has expired, or the control plane does not start.
 //! Source: kubernetes/kubernetes, `cmd/kubeadm/app/preflight/checks.go`, `cmd/kubeadm/app/discovery/token`.
 
-use crate::catalogue::stated::{slot, states};
+use porthole_catalogue::stated::{slot, states};
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubeadm_failed as texts;

@@ -1,6 +1,7 @@
 //! kubectl is not set up on this machine: it has no kubeconfig, cannot use it, or a proxy fails.
 
-use crate::catalogue::stated::states;
+use porthole_catalogue::stated::states;
+
 use crate::diagnose::command::FilePath;
 use crate::diagnose::command::shell_quote::quote_path;
 use crate::diagnose::families::kubectl_errors;

@@ -1,7 +1,8 @@
 //! The API server rejects kubectl's credentials, or kubectl got none.
 
-use crate::catalogue::server_answer::Request;
-use crate::catalogue::stated::{slot, states};
+use porthole_catalogue::server_answer::Request;
+use porthole_catalogue::stated::{slot, states};
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubectl_unauthorized as texts;

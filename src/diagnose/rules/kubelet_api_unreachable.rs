@@ -1,6 +1,7 @@
 //! A kubelet's log says that it cannot reach the API server. A few such lines around a restart are normal.
 
-use crate::catalogue::connection::Failure;
+use porthole_catalogue::connection::Failure;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
 use crate::diagnose::prelude::*;

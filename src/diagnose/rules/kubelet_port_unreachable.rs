@@ -1,9 +1,10 @@
 //! `kubectl logs`, `exec` and `port-forward` fail because the API server cannot reach the node's kubelet.
 
-use crate::catalogue::connection::Failure;
-use crate::catalogue::server_answer::is_answer;
-use crate::catalogue::stated::states;
-use crate::catalogue::target::{KUBELET_PORT, kubelet_in};
+use porthole_catalogue::connection::Failure;
+use porthole_catalogue::server_answer::is_answer;
+use porthole_catalogue::stated::states;
+use porthole_catalogue::target::{KUBELET_PORT, kubelet_in};
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubelet_port_unreachable as texts;

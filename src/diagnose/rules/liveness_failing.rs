@@ -1,9 +1,9 @@
 //! The kubelet kills a container because its liveness or startup probe fails.
 
 use porthole_base::time::HOUR_SECS;
+use porthole_catalogue::container_start::{Setback, container, setback};
+use porthole_catalogue::probe::{Answer, Probe, answer};
 
-use crate::catalogue::container_start::{Setback, container, setback};
-use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
 use crate::diagnose::families::service_log::{Duty, duty};

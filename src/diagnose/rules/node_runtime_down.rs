@@ -1,8 +1,8 @@
 //! A node is not Ready because its container runtime does not answer the kubelet.
 
 use porthole_base::span::Span;
+use porthole_catalogue::said::Said;
 
-use crate::catalogue::said::Said;
 use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_runtime_down as texts;

@@ -1,7 +1,8 @@
 //! A `PodDisruptionBudget` allows no disruption, so a drain cannot finish.
 
-use crate::catalogue::eviction::drained_namespaces;
-use crate::catalogue::said::Said;
+use porthole_catalogue::eviction::drained_namespaces;
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pdb_blocks_drain as texts;
 use crate::model::cluster::KubectlMessage;

@@ -1,6 +1,7 @@
 //! A program in a pod cannot reach the API server through Service `kubernetes`.
 
-use crate::catalogue::connection::Failure;
+use porthole_catalogue::connection::Failure;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::same_pod;
 use crate::diagnose::prelude::*;

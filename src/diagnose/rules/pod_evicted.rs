@@ -1,9 +1,9 @@
 //! Pods were evicted by the kubelet.
 
 use porthole_base::span::Seen;
+use porthole_catalogue::eviction::{Pressure, pressures};
+use porthole_catalogue::stated::states;
 
-use crate::catalogue::eviction::{Pressure, pressures};
-use crate::catalogue::stated::states;
 use crate::diagnose::families::evictions::evicted_workloads;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use porthole_base::i18n::Text;
 use porthole_base::time::age;
+use porthole_catalogue as catalogue;
 
-use crate::catalogue;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_held_up as texts;

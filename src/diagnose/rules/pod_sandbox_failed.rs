@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Seen;
+use porthole_catalogue::{Circumstances, find};
 
-use crate::catalogue::{Circumstances, find};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_sandbox_failed as texts;
 use crate::model::event::Event;

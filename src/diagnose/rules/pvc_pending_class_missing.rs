@@ -1,6 +1,7 @@
 //! A claim waits for a `StorageClass` that does not exist.
 
-use crate::catalogue::said::Said;
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_pending_class_missing as texts;
 use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class};

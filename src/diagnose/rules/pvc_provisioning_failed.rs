@@ -1,6 +1,7 @@
 //! The provisioner of a claim's class tried to create the volume and failed.
 
-use crate::catalogue::said::Said;
+use porthole_catalogue::said::Said;
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_provisioning_failed as texts;

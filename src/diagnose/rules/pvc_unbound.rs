@@ -1,6 +1,7 @@
 //! A pod cannot be scheduled because its claim has no volume, or does not exist.
 
-use crate::catalogue::mention::mention;
+use porthole_catalogue::mention::mention;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, with_verdict};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_unbound as texts;

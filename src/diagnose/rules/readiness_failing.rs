@@ -1,6 +1,7 @@
 //! An event reports that a readiness probe failed.
 
-use crate::catalogue::probe::{Answer, answer};
+use porthole_catalogue::probe::{Answer, answer};
+
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::prelude::*;

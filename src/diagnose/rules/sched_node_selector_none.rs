@@ -1,6 +1,7 @@
 //! No node has the labels that a pod's node selector or required node affinity asks for.
 
-use crate::catalogue::scheduler::Detail;
+use porthole_catalogue::scheduler::Detail;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::RefusalReason;

@@ -1,6 +1,7 @@
 //! Topology spread constraints or affinity to other pods cannot be met.
 
-use crate::catalogue::scheduler::Detail;
+use porthole_catalogue::scheduler::Detail;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::RefusalReason;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::catalogue::scheduler::{Detail, RefusalReason};
+use porthole_catalogue::scheduler::{Detail, RefusalReason};
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, closed_home, counts, lacks_closed_node};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::refusal;

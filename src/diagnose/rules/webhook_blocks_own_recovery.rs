@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::catalogue::webhook_call::FailedCall;
+use porthole_catalogue::webhook_call::FailedCall;
+
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_webhook_blocks_own_recovery as texts;

@@ -9,8 +9,8 @@ use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
 use porthole_base::time::{Stamp, age};
+use porthole_catalogue::schema::Tag;
 
-use crate::catalogue::schema::Tag;
 use crate::diagnose::command::Request;
 use crate::diagnose::families::hanging;
 use crate::diagnose::read::standing::RECENT_SECS;

@@ -2,12 +2,12 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_catalogue::entries::entry;
+pub(crate) use porthole_catalogue::schema::Site;
+use porthole_catalogue::schema::Tag;
+use porthole_catalogue::target::Target;
+use porthole_catalogue::{Circumstances, find};
 
-use crate::catalogue::entries::entry;
-pub(crate) use crate::catalogue::schema::Site;
-use crate::catalogue::schema::Tag;
-use crate::catalogue::target::Target;
-use crate::catalogue::{Circumstances, find};
 use crate::diagnose::families::service_log::{Duty, duty, node_of, units_down};
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rule_with_id;

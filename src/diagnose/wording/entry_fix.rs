@@ -1,7 +1,8 @@
 //! The fix of a catalogue entry. Both `advise` and the rules that quote a log use it.
 
-use crate::catalogue::Meaning;
-use crate::catalogue::schema::Tag;
+use porthole_catalogue::Meaning;
+use porthole_catalogue::schema::Tag;
+
 use crate::diagnose::candidate::hazard::{Hazard, LastResort};
 use crate::diagnose::wording::Wording;
 use crate::model::cluster::is_bare_value;

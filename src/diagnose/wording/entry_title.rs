@@ -1,13 +1,13 @@
 //! The title of a candidate from the catalogue: what failed, and why. It lacks the subject, so it is the same for duplicates.
 
 use porthole_base::strings::truncate;
+use porthole_catalogue::Meaning;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::complaint::is_of_people;
+use porthole_catalogue::entry::slots;
+use porthole_catalogue::schema::{Speaker, Tag};
+use porthole_catalogue::terms::{Family, Term, shown_in};
 
-use crate::catalogue::Meaning;
-use crate::catalogue::chain::Chain;
-use crate::catalogue::complaint::is_of_people;
-use crate::catalogue::entry::slots;
-use crate::catalogue::schema::{Speaker, Tag};
-use crate::catalogue::terms::{Family, Term, shown_in};
 use crate::diagnose::read::facts::value_about;
 use crate::diagnose::read::innermost_error::{headline, innermost, with_short_paths};
 use crate::diagnose::read::{Input, Message};

@@ -1,8 +1,8 @@
 //! The sentences of an explanation that the short answer shows. They are chosen by their numbers, so both languages show the same facts.
 
 use porthole_base::sentences::sentences;
+use porthole_catalogue::entry::Entry;
 
-use crate::catalogue::entry::Entry;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::SHORT_WHY;
 use crate::diagnose::wording::Joint;

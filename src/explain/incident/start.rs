@@ -12,8 +12,8 @@ use porthole_base::order::SharedSort;
 use porthole_base::pod_status::PodState;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
+use porthole_catalogue::probe::Probe;
 
-use crate::catalogue::probe::Probe;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::result::finding::Finding;
 use crate::explain::incident::stage::{Stage, failed_stage};

@@ -1,8 +1,8 @@
 //! What objects without a type of their own report about themselves, in conditions, columns and status fields.
 
 use porthole_base::kind::Kind;
+use porthole_catalogue::level::Level;
 
-use crate::catalogue::level::Level;
 use crate::model::cluster::Other;
 use crate::model::statement::{Statement, is_bad, of_state};
 use crate::model::status::conditions::{self, is_known_fault};

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use porthole_base::order::SharedSort;
 use porthole_base::time::Stamp;
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::{Circumstances, find};
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::{Circumstances, find};
 use crate::model::cluster::Other;
 use crate::model::status::words::{has_failure, has_problem, is_advice, is_in, polarity, split, state_of};
 use crate::model::status::{Sign, State, Weight, fields};

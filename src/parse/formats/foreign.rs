@@ -8,8 +8,8 @@
 
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_catalogue::{Circumstances, find, look_up};
 
-use crate::catalogue::{Circumstances, find, look_up};
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::formats::{

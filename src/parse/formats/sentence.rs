@@ -9,10 +9,10 @@ use std::rc::Rc;
 use porthole_base::command_line::clients::is_missing_client;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_catalogue::complaint::{complains, is_of_people, is_sentence, is_talk, quoted, reported};
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::{Circumstances, OWN_SHELL, PEOPLE, find};
 
-use crate::catalogue::complaint::{complains, is_of_people, is_sentence, is_talk, quoted, reported};
-use crate::catalogue::entry::Harm;
-use crate::catalogue::{Circumstances, OWN_SHELL, PEOPLE, find};
 use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};

@@ -18,8 +18,8 @@ pub(super) use fields::{has_failed_call, has_failed_url};
 use memchr::memmem::Finder;
 use porthole_base::strings::contains_word;
 use porthole_base::time::duration::{duration_in, parse_duration};
+use porthole_catalogue::complaint::tells_of_failure;
 
-use crate::catalogue::complaint::tells_of_failure;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::message_of_line;
 use crate::parse::record::Level;

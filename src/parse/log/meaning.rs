@@ -1,9 +1,10 @@
 //! What one log line means.
 
-use crate::catalogue::entries::entry;
-use crate::catalogue::entry::{Entry, Harm};
-use crate::catalogue::schema::Tag;
-use crate::catalogue::{Circumstances, look_up};
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::entry::{Entry, Harm};
+use porthole_catalogue::schema::Tag;
+use porthole_catalogue::{Circumstances, look_up};
+
 use crate::parse::log::line::Line;
 use crate::parse::record::{Level, LogOf};
 

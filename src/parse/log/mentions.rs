@@ -3,8 +3,8 @@
 use std::sync::LazyLock;
 
 use porthole_base::strings::MIGRATION_WORDS;
+use porthole_catalogue::literals::Literals;
 
-use crate::catalogue::literals::Literals;
 use crate::parse::log::{listener, peer};
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,8 +4,8 @@ mod emit;
 
 use porthole_base::failure::{Strength, has_phrase, may_be_error};
 use porthole_base::span::Span;
+use porthole_catalogue::complaint::tells_of_failure;
 
-use crate::catalogue::complaint::tells_of_failure;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats;

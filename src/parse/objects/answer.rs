@@ -2,9 +2,9 @@
 //! conditions without their object.
 
 use porthole_base::tree::{Sort, Value};
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::{Circumstances, find};
 
-use crate::catalogue::entry::Harm;
-use crate::catalogue::{Circumstances, find};
 use crate::parse::format::{Context, Sink};
 use crate::parse::log::level::{level_of_field, reports_failure};
 use crate::parse::log::said::{truncate, unescape};

@@ -2,8 +2,8 @@
 //! Source: etcd-io/etcd `api/etcdserverpb/rpc.proto`. Fields with the value zero are left out.
 
 use porthole_base::tree::{Sort, Value};
+use porthole_catalogue::{Circumstances, look_up};
 
-use crate::catalogue::{Circumstances, look_up};
 use crate::parse::format::Sink;
 use crate::parse::formats::foreign::etcdctl::{Fault, NO_LEADER, unhealthy, unstarted};
 use crate::parse::log::said::truncate;

@@ -4,10 +4,10 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_catalogue::entries::{entries, entry};
+use porthole_catalogue::entry::Entry;
+use porthole_catalogue::schema::Role;
 
-use crate::catalogue::entries::{entries, entry};
-use crate::catalogue::entry::Entry;
-use crate::catalogue::schema::Role;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rules::RULES;
 use crate::ingest::link_format::fnv_1a;

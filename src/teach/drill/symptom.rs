@@ -4,8 +4,8 @@ use porthole_base::failure::may_be_error;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_catalogue::entries::entry;
 
-use crate::catalogue::entries::entry;
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rule_with_id;

@@ -1,6 +1,6 @@
 //! Carriers: a message gives the same cause wherever its program could write it.
 
-use porthole::catalogue::entries::entry;
+use porthole_catalogue::entries::entry;
 
 use super::*;
 use crate::support::catalogue::{Speaker, Speakers, areas};
@@ -65,7 +65,7 @@ fn a_cause_in_a_termination_message_or_a_stack_trace_comes_before_the_crash() {
 pub(super) fn distinct_causes() -> Vec<(String, String)> {
     let is_distinct = |id: &str| {
         entry(id)
-            .is_some_and(|entry| entry.rule.is_empty() && entry.says.iter().all(|pattern| porthole::catalogue::anchor(pattern).len() > 24))
+            .is_some_and(|entry| entry.rule.is_empty() && entry.says.iter().all(|pattern| porthole_catalogue::anchor(pattern).len() > 24))
     };
     let mut all = causes(&["programs", "databases", "delivery"], Speaker::Controller);
     all.retain(|(id, sample)| sample.len() > 90 && is_distinct(id));

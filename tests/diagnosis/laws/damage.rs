@@ -1,6 +1,6 @@
 //! Damage: runs of spaces, a lost closing quote, or a line cut after its decisive words do not lose a known message.
 
-use porthole::catalogue::{Circumstances, find};
+use porthole_catalogue::{Circumstances, find};
 
 use super::*;
 

@@ -21,7 +21,7 @@ fn the_host_of_a_registry_changes_no_class_of_failure() {
     }
     let of_pulls: Vec<String> = definitions().filter(|entry| entry.pull_failure.is_some()).map(|entry| entry.id).collect();
     check(&inputs, Just(()), |sample, ()| {
-        let entry = porthole::catalogue::find(sample, porthole::catalogue::Circumstances::default()).map(|meaning| meaning.entry.id);
+        let entry = porthole_catalogue::find(sample, porthole_catalogue::Circumstances::default()).map(|meaning| meaning.entry.id);
         (!entry.is_some_and(|id| of_pulls.iter().any(|own| own == id))).then(|| format!("{entry:?}: {sample}"))
     });
 }

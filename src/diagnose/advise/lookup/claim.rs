@@ -1,6 +1,7 @@
 //! Looks up the volume of a claim that stays unbound. Source: kubernetes.io, "Persistent Volumes", reclaiming.
 
-use crate::catalogue::mention::missing;
+use porthole_catalogue::mention::missing;
+
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_lookup_claim as texts;

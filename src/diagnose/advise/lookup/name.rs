@@ -2,10 +2,10 @@
 
 use porthole_base::span::Span;
 use porthole_base::strings::without_generated;
+use porthole_catalogue::mention::missing;
+use porthole_catalogue::schema::{Role, Speaker};
+use porthole_catalogue::target::PORTS;
 
-use crate::catalogue::mention::missing;
-use crate::catalogue::schema::{Role, Speaker};
-use crate::catalogue::target::PORTS;
 use crate::diagnose::advise::lookup::Lookup;
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::families::name_list::name_list;

@@ -1,9 +1,9 @@
 //! Examines the Service or pod that a failing call or probe goes to: its ports, what it selects, and its traffic policy.
 
 use porthole_base::span::Span;
+use porthole_catalogue::connection::Failure;
+use porthole_catalogue::target::Target;
 
-use crate::catalogue::connection::Failure;
-use crate::catalogue::target::Target;
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::families::broken_names::printed_ports;
 use crate::diagnose::families::name_list::name_list;

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use crate::catalogue::schema::Speaker;
+use porthole_catalogue::schema::Speaker;
+
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key};
 use crate::diagnose::prelude::*;

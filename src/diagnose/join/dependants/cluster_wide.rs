@@ -1,8 +1,8 @@
 //! Providers that serve the whole cluster, of which one working replica is enough, and groups that need a majority.
 
 use porthole_base::strings::without_ordinal;
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::families::dns::{lookup_failed, servers};
 use crate::diagnose::join::dependants::{Providers, Shared};
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES, is_node_down};

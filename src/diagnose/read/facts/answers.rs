@@ -2,8 +2,8 @@
 
 use porthole_base::kind::{Kind, stem_of};
 use porthole_base::strings::contains_word;
+use porthole_catalogue::level::Level;
 
-use crate::catalogue::level::Level;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};

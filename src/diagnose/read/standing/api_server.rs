@@ -1,6 +1,7 @@
 //! The restart of an API server makes its healthy clients fail for a moment. Those errors end with it.
 
-use crate::catalogue::schema::Site;
+use porthole_catalogue::schema::Site;
+
 use crate::diagnose::read::standing::calls::calls;
 use crate::diagnose::read::standing::{RECENT_SECS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use porthole_base::span::{SourceId, Span};
 use porthole_base::strings::same_but_for_digits;
+use porthole_catalogue::schema::Speaker;
 
-use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::Request;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::standing::{Resolution, Standing};

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::{Site, Speaker};
 
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Site, Speaker};
 use crate::diagnose::read::Message;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Address, Reference, Relation};

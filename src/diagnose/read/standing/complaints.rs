@@ -2,7 +2,8 @@
 
 use std::cell::LazyCell;
 
-use crate::catalogue::level::Level;
+use porthole_catalogue::level::Level;
+
 use crate::diagnose::read::standing::Standing;
 use crate::diagnose::read::standing::logs::was_starting;
 use crate::diagnose::read::standing::ready::Sign;

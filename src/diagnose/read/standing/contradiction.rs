@@ -4,8 +4,8 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::contains_word;
+use porthole_catalogue::chain::Chain;
 
-use crate::catalogue::chain::Chain;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::{Resolution, object_of_log};
 use crate::model::cluster::Cluster;

@@ -3,9 +3,9 @@
 use porthole_base::kind::Kind;
 use porthole_base::pod_status::PodState;
 use porthole_base::span::Span;
+use porthole_catalogue::container_start::{Setback, setback};
+use porthole_catalogue::said::Said;
 
-use crate::catalogue::container_start::{Setback, setback};
-use crate::catalogue::said::Said;
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;

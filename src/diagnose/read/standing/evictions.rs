@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::catalogue::eviction::{Pressure, pressures};
+use porthole_catalogue::eviction::{Pressure, pressures};
+
 use crate::model::cluster::Cluster;
 use crate::model::identity::WorkloadId;
 use crate::model::object_ref::ObjectRef;

@@ -3,11 +3,11 @@
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
 use porthole_base::strings::{split_last_part, without_minute};
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::level::Level;
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entries::entry;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, course, of_error};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, is_old, state_of};
 use crate::model::cluster::Cluster;

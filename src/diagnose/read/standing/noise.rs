@@ -5,10 +5,10 @@ use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::schema::Role;
 
-use crate::catalogue::entries::entry;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::schema::Role;
 use crate::diagnose::read::standing::MIN_REPEATS;
 use crate::diagnose::read::standing::requests::{destination, exact_time, flows_of, is_present, pods_behind, serving};
 use crate::model::cluster::Cluster;

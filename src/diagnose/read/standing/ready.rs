@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::failure::may_be_error;
 use porthole_base::time::{Clock, Stamp};
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::{Role, Site, Speaker};
 
-use crate::catalogue::entry::Harm;
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Role, Site, Speaker};
 use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, targets};
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
 use crate::diagnose::read::standing::logs::{fills_end, is_steady, was_starting};

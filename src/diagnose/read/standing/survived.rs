@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
+use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::Harm;
+use porthole_catalogue::level::Level;
+use porthole_catalogue::schema::{Role, Tag};
 
-use crate::catalogue::chain::Chain;
-use crate::catalogue::entry::Harm;
-use crate::catalogue::level::Level;
-use crate::catalogue::schema::{Role, Tag};
 use crate::diagnose::read::standing::{MIN_REPEATS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;

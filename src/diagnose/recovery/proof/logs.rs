@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use porthole_base::span::Span;
 use porthole_base::strings::template_of;
 use porthole_base::time::Clock;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::entry::Harm;
 
-use crate::catalogue::entries::entry;
-use crate::catalogue::entry::Harm;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::course::{MIN_PROGRESS_LINES, MISSED_REPEATS, age, has_ended};

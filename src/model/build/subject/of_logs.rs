@@ -6,8 +6,8 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::pod_status::PodState;
 use porthole_base::span::Span;
+use porthole_catalogue::OWN_SHELL;
 
-use crate::catalogue::OWN_SHELL;
 use crate::model::build::part::{Part, Parts};
 use crate::model::build::specs::printed_selector;
 use crate::model::build::subject::nameless::{Stage, fitting};

@@ -1,6 +1,7 @@
 //! Requests that the user made, and that failed without an error message.
 
-use crate::catalogue::target::Target;
+use porthole_catalogue::target::Target;
+
 use crate::parse::format::Context;
 use crate::parse::stated::Stated;
 

@@ -1,9 +1,9 @@
 //! Installers all report the same three things in different frames: a command, its host and its output.
 
 use porthole_base::strings::truncate;
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::{Circumstances, find};
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::{Circumstances, find};
 use crate::ingest::clean::ANSIBLE_FATAL;
 use crate::ingest::window::Lookahead;
 use crate::parse::log::said::unescape;

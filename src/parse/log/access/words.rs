@@ -3,8 +3,8 @@
 use core::net::SocketAddr;
 
 use porthole_base::strings::contains_word;
+use porthole_catalogue::complaint::tells_of_failure;
 
-use crate::catalogue::complaint::tells_of_failure;
 use crate::parse::log::access::{METHODS, Request, client, is_backend, method_named, millis, path_of, reports_call, status, upstream};
 
 const MAX_WORDS: usize = 48;

@@ -3,10 +3,10 @@
 use porthole_base::failure::{begins_with_failure, may_be_error};
 use porthole_base::span::Span;
 use porthole_base::time::Clock;
+use porthole_catalogue::complaint::tells_of_failure;
+use porthole_catalogue::entries::entry;
+use porthole_catalogue::schema::{Role, Tag};
 
-use crate::catalogue::complaint::tells_of_failure;
-use crate::catalogue::entries::entry;
-use crate::catalogue::schema::{Role, Tag};
 use crate::parse::format::Sink;
 use crate::parse::formats::health::ENDS;
 use crate::parse::log::access::{Request, bare_status, has_failed_call, has_failed_url};

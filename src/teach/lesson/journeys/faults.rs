@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_catalogue::schema::{Site, Tag};
 
-use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::diagnose::views::site::whereabouts;
 use crate::model::cluster::Cluster;

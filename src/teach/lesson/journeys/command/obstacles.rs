@@ -3,10 +3,10 @@
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_catalogue::schema::{Site, Tag};
+use porthole_catalogue::stated::{slot, states};
+use porthole_catalogue::webhook_call::FailedCall;
 
-use crate::catalogue::schema::{Site, Tag};
-use crate::catalogue::stated::{slot, states};
-use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
 use crate::model::cluster::Cluster;

@@ -2,8 +2,8 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_catalogue::schema::{Site, Tag};
 
-use crate::catalogue::schema::{Site, Tag};
 use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
 use crate::model::cluster::{Cluster, Other};
