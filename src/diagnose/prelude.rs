@@ -11,6 +11,7 @@ pub(crate) use crate::diagnose::candidate::phase::Phase;
 pub(crate) use crate::diagnose::candidate::{Candidate, Draft};
 pub(crate) use crate::diagnose::command::{Command, Suggestion, command, namespace_flag};
 pub(crate) use crate::diagnose::definition::{Because, Consequence, Rule, Story};
+pub(crate) use crate::diagnose::families::group_proof::GroupProof;
 pub(crate) use crate::diagnose::read::Input;
 pub(crate) use crate::diagnose::result::edit::Edit;
 pub(crate) use crate::diagnose::result::finding::{Confidence, Proof, Severity};

@@ -78,9 +78,9 @@ fn aliases_of(mut names: Names, reports: &[&Report], quotes: &[Quote], hide: Hid
 
 fn add_report(names: &mut Names, report: &Report, quotes: &[Quote]) {
     for cluster in report.states() {
-        names.add_cluster(cluster);
+        add_cluster(names, cluster);
         for quote in quotes {
-            names.add_text(cluster, &quote.text);
+            add_text(names, cluster, &quote.text);
         }
     }
     for (_, diagnosis) in report.clusters() {
@@ -94,98 +94,97 @@ fn add_report(names: &mut Names, report: &Report, quotes: &[Quote]) {
         }
     }
     let typed = report.sources.iter().flat_map(|source| &source.blocks).filter_map(|block| block.namespace.as_deref());
-    names.add_namespaces(typed.filter(|name| is_name(name)));
+    add_namespaces(names, typed.filter(|name| is_name(name)));
 }
 
-impl Names {
-    fn add_cluster(&mut self, cluster: &Cluster) {
-        self.nodes.extend(node_names(cluster));
-        let workloads: BTreeSet<&str> = cluster.pods.values().map(|pod| WorkloadId::around(pod).name()).collect();
-        let services = cluster.others_of(&Kind::Service).map(|service| service.id.name.as_str());
-        self.kept.extend(workloads.into_iter().chain(services).map(str::to_owned));
-        self.contexts
-            .extend(cluster.access.iter().filter(|(flag, _)| flag != "--kubeconfig").map(|(_, name)| name).chain(&cluster.name).cloned());
-        let ids = cluster.pods.keys().chain(cluster.others.keys()).chain(cluster.events.iter().flat_map(|event| &event.object));
-        self.add_namespaces(ids.filter_map(ObjectRef::home));
-        self.addresses.extend(cluster.pods.values().flat_map(|pod| &pod.ip).map(|ip| ip.value.clone()));
-        self.addresses.extend(cluster.nodes.values().flat_map(|node| &node.internal_ip).map(|ip| ip.value.clone()));
-        let images: BTreeSet<&str> = cluster
-            .pods
-            .values()
-            .flat_map(|pod| &pod.containers)
-            .flat_map(|container| &container.image)
-            .map(|image| image.value.as_str())
-            .collect();
-        for image in images {
-            self.add_image(image);
-        }
-        let called = cluster.endpoints.iter().map(|endpoint| endpoint.value.host.as_str()).chain(cluster.graph.external_hosts());
-        for host in called.filter(|host| *host != "localhost") {
-            if is_address(host) { &mut self.addresses } else { &mut self.hosts }.push(host.to_owned());
-        }
-        for host in cluster.provenance.origins.iter().flat_map(|origin| hosts_in(&origin.command)) {
-            self.add_host(cluster, &host);
-        }
-        for (path, seen) in cluster.others.values().flat_map(|object| object.fields.iter()) {
-            let key = path.rsplit('.').find(|key| key.parse::<usize>().is_err()).unwrap_or_default();
-            self.add_field(cluster, key, &seen.value);
-        }
-        for spec in cluster.graph.specs() {
-            self.add_fields(cluster, &spec.root, "");
-        }
-        let logged = cluster.logs.iter().map(|fact| fact.message.as_str());
-        for message in cluster.events.iter().map(|event| event.message.as_str()).chain(logged).collect::<BTreeSet<_>>() {
-            self.add_text(cluster, message);
-        }
+fn add_cluster(names: &mut Names, cluster: &Cluster) {
+    names.nodes.extend(node_names(cluster));
+    let workloads: BTreeSet<&str> = cluster.pods.values().map(|pod| WorkloadId::around(pod).name()).collect();
+    let services = cluster.others_of(&Kind::Service).map(|service| service.id.name.as_str());
+    names.kept.extend(workloads.into_iter().chain(services).map(str::to_owned));
+    names
+        .contexts
+        .extend(cluster.access.iter().filter(|(flag, _)| flag != "--kubeconfig").map(|(_, name)| name).chain(&cluster.name).cloned());
+    let ids = cluster.pods.keys().chain(cluster.others.keys()).chain(cluster.events.iter().flat_map(|event| &event.object));
+    add_namespaces(names, ids.filter_map(ObjectRef::home));
+    names.addresses.extend(cluster.pods.values().flat_map(|pod| &pod.ip).map(|ip| ip.value.clone()));
+    names.addresses.extend(cluster.nodes.values().flat_map(|node| &node.internal_ip).map(|ip| ip.value.clone()));
+    let images: BTreeSet<&str> = cluster
+        .pods
+        .values()
+        .flat_map(|pod| &pod.containers)
+        .flat_map(|container| &container.image)
+        .map(|image| image.value.as_str())
+        .collect();
+    for image in images {
+        add_image(names, image);
     }
-
-    fn add_namespaces<'a>(&mut self, names: impl Iterator<Item = &'a str>) {
-        self.namespaces.extend(names.collect::<BTreeSet<_>>().into_iter().filter(|name| !known(name)).map(str::to_owned));
+    let called = cluster.endpoints.iter().map(|endpoint| endpoint.value.host.as_str()).chain(cluster.graph.external_hosts());
+    for host in called.filter(|host| *host != "localhost") {
+        if is_address(host) { &mut names.addresses } else { &mut names.hosts }.push(host.to_owned());
     }
-
-    /// `list` is the key of the list around an item.
-    fn add_fields(&mut self, cluster: &Cluster, field: &Node, list: &str) {
-        let key = if field.key.is_empty() || field.key.parse::<usize>().is_ok() { list } else { &field.key };
-        self.add_field(cluster, key, field.text().unwrap_or_default());
-        field.children().iter().for_each(|inner| self.add_fields(cluster, inner, key));
+    for host in cluster.provenance.origins.iter().flat_map(|origin| hosts_in(&origin.command)) {
+        add_host(names, cluster, &host);
     }
-
-    fn add_field(&mut self, cluster: &Cluster, key: &str, value: &str) {
-        if key.eq_ignore_ascii_case("image") || key.eq_ignore_ascii_case("images") {
-            value.split(',').for_each(|image| self.add_image(image));
-        } else if HOST_FIELDS.iter().any(|field| field.eq_ignore_ascii_case(key)) {
-            value.split([',', ' ']).for_each(|host| self.add_host(cluster, without_wildcard(host)));
-        }
+    for (path, seen) in cluster.others.values().flat_map(|object| object.fields.iter()) {
+        let key = path.rsplit('.').find(|key| key.parse::<usize>().is_err()).unwrap_or_default();
+        add_field(names, cluster, key, &seen.value);
     }
-
-    /// The images and the called hosts in a message or a value.
-    fn add_text(&mut self, cluster: &Cluster, text: &str) {
-        for (_, image) in text.match_indices("image ").filter_map(|(at, _)| text.get(at..)?.split_once(' ')) {
-            self.add_image(image.trim_start_matches(['\\', '"']).split([' ', '"']).next().unwrap_or_default());
-        }
-        for address in Address::all_in_message(text) {
-            self.add_host(cluster, address.host);
-        }
+    for spec in cluster.graph.specs() {
+        add_fields(names, cluster, &spec.root, "");
     }
-
-    fn add_image(&mut self, image: &str) {
-        let host = image.split_once('/').map_or("", |(host, _)| host.split(':').next().unwrap_or_default());
-        if host.contains('.') && !is_address(host) && !PUBLIC.contains(&host) {
-            self.registries.push(host.to_owned());
-        }
+    let logged = cluster.logs.iter().map(|fact| fact.message.as_str());
+    for message in cluster.events.iter().map(|event| event.message.as_str()).chain(logged).collect::<BTreeSet<_>>() {
+        add_text(names, cluster, message);
     }
+}
 
-    /// Only a host outside the cluster. The name of a Service changes with its namespace.
-    fn add_host(&mut self, cluster: &Cluster, host: &str) {
-        let Some((_, domain)) = host.split_once('.') else { return };
-        let is_service = || domain == "default" || domain.split('.').any(|label| label == "svc") || cluster.namespaces().contains(domain);
-        if !is_address(host)
-            && !PUBLIC.iter().any(|public| host.ends_with(public))
-            && !self.hosts.iter().any(|known| known == host)
-            && !is_service()
-        {
-            self.hosts.push(host.to_owned());
-        }
+fn add_namespaces<'a>(names: &mut Names, found: impl Iterator<Item = &'a str>) {
+    names.namespaces.extend(found.collect::<BTreeSet<_>>().into_iter().filter(|name| !known(name)).map(str::to_owned));
+}
+
+/// `list` is the key of the list around an item.
+fn add_fields(names: &mut Names, cluster: &Cluster, field: &Node, list: &str) {
+    let key = if field.key.is_empty() || field.key.parse::<usize>().is_ok() { list } else { &field.key };
+    add_field(names, cluster, key, field.text().unwrap_or_default());
+    field.children().iter().for_each(|inner| add_fields(names, cluster, inner, key));
+}
+
+fn add_field(names: &mut Names, cluster: &Cluster, key: &str, value: &str) {
+    if key.eq_ignore_ascii_case("image") || key.eq_ignore_ascii_case("images") {
+        value.split(',').for_each(|image| add_image(names, image));
+    } else if HOST_FIELDS.iter().any(|field| field.eq_ignore_ascii_case(key)) {
+        value.split([',', ' ']).for_each(|host| add_host(names, cluster, without_wildcard(host)));
+    }
+}
+
+/// The images and the called hosts in a message or a value.
+fn add_text(names: &mut Names, cluster: &Cluster, text: &str) {
+    for (_, image) in text.match_indices("image ").filter_map(|(at, _)| text.get(at..)?.split_once(' ')) {
+        add_image(names, image.trim_start_matches(['\\', '"']).split([' ', '"']).next().unwrap_or_default());
+    }
+    for address in Address::all_in_message(text) {
+        add_host(names, cluster, address.host);
+    }
+}
+
+fn add_image(names: &mut Names, image: &str) {
+    let host = image.split_once('/').map_or("", |(host, _)| host.split(':').next().unwrap_or_default());
+    if host.contains('.') && !is_address(host) && !PUBLIC.contains(&host) {
+        names.registries.push(host.to_owned());
+    }
+}
+
+/// Only a host outside the cluster. The name of a Service changes with its namespace.
+fn add_host(names: &mut Names, cluster: &Cluster, host: &str) {
+    let Some((_, domain)) = host.split_once('.') else { return };
+    let is_service = || domain == "default" || domain.split('.').any(|label| label == "svc") || cluster.namespaces().contains(domain);
+    if !is_address(host)
+        && !PUBLIC.iter().any(|public| host.ends_with(public))
+        && !names.hosts.iter().any(|known| known == host)
+        && !is_service()
+    {
+        names.hosts.push(host.to_owned());
     }
 }
 

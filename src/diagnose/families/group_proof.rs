@@ -4,26 +4,36 @@ use crate::diagnose::prelude::*;
 use crate::model::query::pods::pod_line;
 use crate::model::query::workload::{Group, status_line};
 
-impl Group<'_> {
+pub(crate) trait GroupProof {
     /// The first text for a single pod, else the second, which gets the number of pods and their workload.
-    pub(crate) fn one_or_several(&self, one: Wording, several: impl Fn(usize, &str) -> Wording) -> Wording {
+    fn one_or_several(&self, one: Wording, several: impl Fn(usize, &str) -> Wording) -> Wording;
+
+    /// The first pod's name for a title. A part of a description may show only its product.
+    fn title_name(&self) -> &str;
+
+    /// A proof with the line of each pod.
+    fn quote(&self, note: Wording) -> Proof<Wording>;
+
+    /// A proof with the STATUS line of each pod. In a description, restarts are on another line.
+    fn quote_status(&self, note: Wording) -> Proof<Wording>;
+}
+
+impl GroupProof for Group<'_> {
+    fn one_or_several(&self, one: Wording, several: impl Fn(usize, &str) -> Wording) -> Wording {
         if self.rest.is_empty() { one } else { several(self.rest.len() + 1, &self.workload) }
     }
 
-    /// The first pod's name for a title. A part of a description may show only its product.
-    pub(crate) fn title_name(&self) -> &str {
+    fn title_name(&self) -> &str {
         let product = self.first.component.as_ref().filter(|_| self.first.id.is_stand_in());
         product.map_or(self.first.id.name.as_str(), |component| component.product.as_str())
     }
 
-    /// A proof with the line of each pod.
-    pub(crate) fn quote(&self, note: Wording) -> Proof<Wording> {
+    fn quote(&self, note: Wording) -> Proof<Wording> {
         let first = Proof::new(pod_line(self.first), note);
         self.rest.iter().fold(first, |proof, pod| proof.and(pod_line(pod), Wording::Empty))
     }
 
-    /// A proof with the STATUS line of each pod. In a description, restarts are on another line.
-    pub(crate) fn quote_status(&self, note: Wording) -> Proof<Wording> {
+    fn quote_status(&self, note: Wording) -> Proof<Wording> {
         let first = Proof::new(status_line(self.first), note);
         self.rest.iter().fold(first, |proof, pod| proof.and(status_line(pod), Wording::Empty))
     }

@@ -8,6 +8,7 @@ use crate::export::svg::shapes::{rect, text_at};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
 use crate::layout::scene::{Part, Shape};
+use crate::ui::diagram::nodes::nodes;
 use crate::ui::widgets::severity::trend_class;
 
 const SIZE: f32 = 12.6;
@@ -26,8 +27,8 @@ pub fn mark(part: &Part, mark: &Mark, lang: Lang) -> Html {
     let at = Rect { x: part.rect.right() - w - 4.0, y: edge - HEIGHT / 2.0, w, h: HEIGHT };
     html! {
         <g class={format!("dg-change {}", trend_class(mark.trend))}>
-            { rect("dg-change-ground", at, HEIGHT / 2.0) }
-            { text_at("dg-change-words", at.center().x, at.y + 12.5, words) }
+            { nodes(rect("dg-change-ground", at, HEIGHT / 2.0)) }
+            { nodes(text_at("dg-change-words", at.center().x, at.y + 12.5, words)) }
         </g>
     }
 }

@@ -5,6 +5,7 @@ use yew::Html;
 
 use crate::export::svg::{document, elements};
 use crate::layout::scene::Scene;
+use crate::ui::diagram::nodes::nodes;
 
 /// The SVG document. `view` is its `viewBox` (empty for the whole scene), and `style` is the CSS to embed.
 pub fn svg(scene: &Scene, view: &str, style: &str, lang: Lang) -> String {
@@ -13,5 +14,5 @@ pub fn svg(scene: &Scene, view: &str, style: &str, lang: Lang) -> String {
 
 /// The scene as non-interactive elements, on a background that covers the `viewBox` given in `view`.
 pub fn scene_elements(scene: &Scene, view: &str, lang: Lang) -> Html {
-    elements(scene, view, lang).into()
+    nodes(elements(scene, view, lang))
 }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::export::picture::symbols::{notation, symbols};
 use crate::export::svg::tree::Svg;
 use crate::layout::scene::Scene;
+use crate::ui::diagram::nodes::nodes;
 use crate::ui::diagram::sheet::Sheet;
 
 #[derive(PartialEq, Properties)]
@@ -45,5 +46,5 @@ fn row(entries: Vec<(Svg, Text)>, hint: Option<Text>, lang: Lang) -> Html {
 }
 
 fn entry(sign: Svg, words: Text, lang: Lang) -> Html {
-    html! { <li><svg viewBox="0 0 24 20" width="24" height="20" aria-hidden="true">{ sign }</svg>{ words.get(lang) }</li> }
+    html! { <li><svg viewBox="0 0 24 20" width="24" height="20" aria-hidden="true">{ nodes(sign) }</svg>{ words.get(lang) }</li> }
 }

@@ -19,6 +19,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::ui::diagram::beyond::{Beyond, beyond, is_fault};
 use crate::ui::diagram::camera::Camera;
+use crate::ui::diagram::nodes::nodes;
 use crate::ui::diagram::steer::Direction;
 
 /// The offset at which most of a lane's name has scrolled out of view.
@@ -96,12 +97,12 @@ pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera:
     let marker = |((step, _), at): (&(usize, Located), &Point)| {
         html! {
             <>
-                { circle(if *step == 0 { "dg-step is-cause" } else { "dg-step" }, at.x, at.y, RADIUS) }
-                { text_at("dg-step-number", at.x, at.y + 4.5, number(places, *step).unwrap_or_default().to_string()) }
+                { nodes(circle(if *step == 0 { "dg-step is-cause" } else { "dg-step" }, at.x, at.y, RADIUS)) }
+                { nodes(text_at("dg-step-number", at.x, at.y + 4.5, number(places, *step).unwrap_or_default().to_string())) }
             </>
         }
     };
-    html! { <svg class="dg-chain" aria-hidden="true">{ for arrows.into_iter().filter_map(arrow) }{ for places.iter().zip(&at).map(marker) }</svg> }
+    html! { <svg class="dg-chain" aria-hidden="true">{ for arrows.into_iter().filter_map(arrow).map(nodes) }{ for places.iter().zip(&at).map(marker) }</svg> }
 }
 
 /// The path of a curved arrow between two numbers; `None` if they are too close.

@@ -17,6 +17,7 @@ use crate::layout::geometry::Rect;
 use crate::layout::scene::{Edge, Format, Part, Shape};
 use crate::ui::diagram::badge;
 use crate::ui::diagram::emphasis::Emphasis;
+use crate::ui::diagram::nodes::nodes;
 use crate::ui::diagram::path::{ends_of, lines, touched};
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::route::part_word;
@@ -100,7 +101,7 @@ pub fn Picture(props: &PictureProps) -> Html {
         let inner = content(scene, part, props.lang);
         let key = part_word(&part.id);
         if !part.focusable {
-            return html! { <g {key} {class} aria-hidden="true">{ inner }</g> };
+            return html! { <g {key} {class} aria-hidden="true">{ nodes(inner) }</g> };
         }
         let mut words = label(scene, part, props.lang);
         if let Some(mark) = props.emphasis.marks.mark_of(part) {
@@ -128,7 +129,7 @@ pub fn Picture(props: &PictureProps) -> Html {
                 onpointerleave={Callback::from(move |_: PointerEvent| leave.set(None))}>
                 // The other parts have the diagram's own tooltip.
                 if is_ground(part.shape) { <title>{ words }</title> }
-                { inner }
+                { nodes(inner) }
                 { ring(part, located) }
             </g>
         }
@@ -139,12 +140,12 @@ pub fn Picture(props: &PictureProps) -> Html {
     html! {
         <>
             { for groups.map(|(i, part)| draw(i, part)) }
-            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| edge_in(scene, it, edge_class(i, it), props.lang)) }</g>
+            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| nodes(edge_in(scene, it, edge_class(i, it), props.lang))) }</g>
             { for cards.map(|(i, part)| draw(i, part)) }
             // Screen readers get these from the inspector.
             <g key="connections" class="dg-connections" aria-hidden="true">
-                { for overlay.edges.iter().map(|it| edge_in(scene, it, "", props.lang)) }
-                { for overlay.parts.iter().map(|it| html! { <g class={part_classes(it)}>{ content(scene, it, props.lang) }</g> }) }
+                { for overlay.edges.iter().map(|it| nodes(edge_in(scene, it, "", props.lang))) }
+                { for overlay.parts.iter().map(|it| html! { <g class={part_classes(it)}>{ nodes(content(scene, it, props.lang)) }</g> }) }
             </g>
             // Marks are drawn last. Screen readers get them from the names of the parts.
             <g key="marks" class="dg-changes" aria-hidden="true">
@@ -175,9 +176,9 @@ fn ring(part: &Part, selected: Option<Located>) -> Html {
     html! {
         <>
             if selected.is_some() {
-                { rect("dg-selected", cell.unwrap_or(at), if cell.is_some() { 2.0 } else { radius }) }
+                { nodes(rect("dg-selected", cell.unwrap_or(at), if cell.is_some() { 2.0 } else { radius })) }
             }
-            { rect("dg-focus", at, radius) }
+            { nodes(rect("dg-focus", at, radius)) }
         </>
     }
 }

@@ -14,6 +14,7 @@ use crate::export::svg::tree::Svg;
 use crate::layout::scene::{Edge, Part, Scene};
 use crate::model::part::PartId;
 use crate::ui::diagram::badge;
+use crate::ui::diagram::nodes::nodes;
 
 const HIDDEN: &str = "is-hidden";
 
@@ -51,20 +52,20 @@ pub(crate) fn still_with(
             let onkeydown = select.filter_reform(|event: KeyboardEvent| (event.key() == "Enter").then_some(()));
             return html! {
                 <g {class} role="button" tabindex="0" aria-pressed={is_selected.to_string()} {onclick} onkeydown={move |event| { onkeydown.emit(event); }}>
-                    <title>{ label(scene, part, lang) }</title>{ content(scene, part, lang) }
+                    <title>{ label(scene, part, lang) }</title>{ nodes(content(scene, part, lang)) }
                 </g>
             };
         }
-        html! { <g {class}>if part.focusable { <title>{ label(scene, part, lang) }</title> }{ content(scene, part, lang) }</g> }
+        html! { <g {class}>if part.focusable { <title>{ label(scene, part, lang) }</title> }{ nodes(content(scene, part, lang)) }</g> }
     };
     let is_shown = |id: &PartId| shown.iter().any(|(it, _)| it.id == *id);
     let edges = scene.edges.iter().filter(|it: &&Edge| is_shown(&it.from) && is_shown(&it.to));
     let view = format!("0 0 {} {}", tenths(scene.size.w), tenths(scene.size.h));
     html! {
         <svg class="dg-still dg-words" viewBox={view} role={if selection.is_some() { "group" } else { "img" }} aria-label={text!("Cluster diagram", "集群图").get(lang)}>
-            { hatch() }
+            { nodes(hatch()) }
             { for shown.iter().filter(|(it, _)| is_ground(it.shape)).map(draw) }
-            { for edges.map(|it| edge_in(scene, it, "", lang)) }
+            { for edges.map(|it| nodes(edge_in(scene, it, "", lang))) }
             { for shown.iter().filter(|(it, _)| !is_ground(it.shape)).map(draw) }
             { for shown.iter().filter_map(|(part, _)| Some(badge::mark(part, &marks.mark_of(part)?, lang))) }
         </svg>

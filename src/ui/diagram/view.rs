@@ -24,6 +24,7 @@ use crate::ui::diagram::keys::Keys;
 use crate::ui::diagram::legend::Legend;
 use crate::ui::diagram::minimap::minimap;
 use crate::ui::diagram::mirror::mirror;
+use crate::ui::diagram::nodes::nodes;
 use crate::ui::diagram::open_button::open_button;
 use crate::ui::diagram::overlay::{PointerTarget, beyond_marks, chain, fault_names, lane_names, tooltip, tooltip_place};
 use crate::ui::diagram::picture::Picture;
@@ -348,7 +349,7 @@ pub fn View(props: &ViewProps) -> Html {
         html! {
             <svg key="shapes" ref={canvas} {class} {style} viewBox={view_box} data-size={format!("{} {}", tenths(size.w), tenths(size.h))} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
                 {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick} {onfocusout}>
-                { hatch() }
+                { nodes(hatch()) }
                 <Picture scene={scene.clone()} lang={*lang} selected={located} emphasis={emphasis.clone()} active={*active} {line}
                     {on_pick} {on_focus} />
             </svg>
