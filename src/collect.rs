@@ -3,13 +3,13 @@
 //! No command requests Secrets, not even their names. The metadata that kubectl downloads for a table includes the annotation
 //! `last-applied-configuration`, which holds the values of a Secret that was created with `kubectl apply`.
 
-pub(crate) mod chain;
+pub mod chain;
 pub mod follow_up;
-pub(crate) mod kuberc;
-pub(crate) mod logs;
-pub(crate) mod other_kinds;
+pub mod kuberc;
+pub mod logs;
+pub mod other_kinds;
 pub mod query;
 pub mod resources;
 pub mod script;
-pub(crate) mod table;
+pub mod table;
 pub mod transcript;

@@ -26,15 +26,15 @@ use crate::diagnose::trace::Trace;
 use crate::model::cluster::Cluster;
 use crate::model::query::replicas::Replicas;
 
-pub(crate) mod advise;
-pub(crate) mod candidate;
+pub mod advise;
+pub mod candidate;
 mod cause;
 mod causes;
 mod collect;
-pub(crate) mod command;
+pub mod command;
 pub mod definition;
 pub mod facts;
-pub(crate) mod families;
+pub mod families;
 mod gate;
 mod join;
 mod judge;
@@ -42,9 +42,9 @@ mod merge;
 mod prelude;
 mod rank;
 pub mod reach;
-pub(crate) mod read;
-pub(crate) mod recovery;
-pub(crate) mod render;
+pub mod read;
+pub mod recovery;
+pub mod render;
 pub mod result;
 pub mod rules;
 mod texts;
@@ -131,7 +131,7 @@ fn diagnose_state<'a>(
     (diagnosis, reviewed, doubted)
 }
 
-pub(crate) fn rule_with_id(id: &str) -> Option<&'static definition::Rule> {
+pub fn rule_with_id(id: &str) -> Option<&'static definition::Rule> {
     RULES.iter().find(|rule| rule.id == id)
 }
 

@@ -2,7 +2,7 @@
 
 pub mod article;
 pub mod articles;
-pub(crate) mod components;
+pub mod components;
 pub mod connection;
 pub mod explanation;
 pub mod find;
@@ -10,10 +10,10 @@ pub mod flags;
 pub mod glossary;
 pub mod incident;
 pub mod inspection;
-pub(crate) mod journey;
+pub mod journey;
 pub mod overview;
 pub mod panel;
-pub(crate) mod purpose;
+pub mod purpose;
 pub mod reference;
 pub mod words;
 

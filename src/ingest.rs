@@ -4,19 +4,19 @@
 //! An input is an [`origin::Origin`], which supports random access. Neither the input nor its text is ever fully in memory: [`window`]
 //! buffers a few lines ahead and drops those that were consumed. Lines are read again when they are quoted.
 
-pub mod bare_command;
+pub(crate) mod bare_command;
 pub mod bundle;
-pub mod clean;
+pub(crate) mod clean;
 pub mod command;
 pub mod decode;
-pub mod line_prefix;
+pub(crate) mod line_prefix;
 pub mod link_format;
-pub mod magic;
+pub(crate) mod magic;
 pub mod origin;
 pub mod prompt;
 pub(crate) mod repair;
 pub mod sources;
 pub mod unpack;
-pub mod viewer_prefix;
+pub(crate) mod viewer_prefix;
 mod white_space;
 pub mod window;

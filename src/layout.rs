@@ -4,26 +4,26 @@
 //! and typed captions that the painter translates. Captions are measured in the longer of the two languages, so that switching the language
 //! moves nothing. `Cells` are squares, one for each object, because 150,000 pods as separate parts would be too many.
 
-pub mod architecture;
+pub(crate) mod architecture;
 pub mod canvas;
 pub mod card;
 mod counts;
 pub mod diagram;
 pub mod edge_purpose;
 pub mod geometry;
-pub mod health;
+pub(crate) mod health;
 mod layered;
 pub mod measure;
-pub mod natural;
-pub mod nodes;
-pub mod objects;
+pub(crate) mod natural;
+pub(crate) mod nodes;
+pub(crate) mod objects;
 pub mod request;
 pub mod scene;
 pub(crate) mod site;
 pub mod table;
 pub mod timeline;
-pub mod traffic;
-pub mod workloads;
+pub(crate) mod traffic;
+pub(crate) mod workloads;
 
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::Scene;

@@ -3,20 +3,20 @@
 //! A link carries text, not the model, and is parsed like any other paste, so model changes cannot break old links.
 
 pub mod contents;
-pub(crate) mod cover;
+pub mod cover;
 mod draft;
 mod excerpt;
 mod facts;
 pub mod headline;
-pub(crate) mod incoming;
-pub(crate) mod message;
+pub mod incoming;
+pub mod message;
 pub mod names;
 pub mod notes;
-pub(crate) mod outgoing;
-pub(crate) mod page_url;
+pub mod outgoing;
+pub mod page_url;
 pub mod qr;
-pub(crate) mod quotes;
-pub(crate) mod redacted;
+pub mod quotes;
+pub mod redacted;
 mod reduce;
 pub mod review;
 mod story;
@@ -36,7 +36,7 @@ pub const COMFORTABLE: usize = 8_000;
 pub const MOST: usize = 60_000;
 
 /// The recognised secrets of a session by kind. They are masked before a line gets into a link.
-pub(crate) fn masked_secrets(session: &Session) -> Vec<Replacement> {
+pub fn masked_secrets(session: &Session) -> Vec<Replacement> {
     let secret = |(kind, count)| Replacement { kind: AliasKind::Secret(kind), was: String::new(), is: MASK.to_owned(), count };
     totals(session.tallies().iter().flatten()).into_iter().map(secret).collect()
 }

@@ -6,7 +6,7 @@
 
 mod boundary;
 pub mod cell;
-pub mod common;
+pub(crate) mod common;
 pub mod correction;
 pub mod describe;
 pub mod fence;
@@ -22,10 +22,10 @@ pub mod objects;
 pub mod outline;
 pub mod reader;
 pub mod record;
-pub(crate) mod skim;
+pub mod skim;
 pub(crate) mod stated;
 pub mod table;
 mod talk;
 pub(crate) mod unit;
-pub(crate) mod unit_report;
+pub mod unit_report;
 pub mod unrecognised;

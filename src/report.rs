@@ -1,7 +1,7 @@
 //! The result of an analysis, as the page and the terminal program show it.
 
-pub(crate) mod excerpt;
-pub(crate) mod outputs;
+pub mod excerpt;
+pub mod outputs;
 
 use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
@@ -52,7 +52,7 @@ pub struct SourceReport {
 
 impl SourceReport {
     /// Why reading stopped, if this is such a notice and not a file.
-    pub(crate) fn stop_notice(&self) -> Option<&Phrase> {
+    pub fn stop_notice(&self) -> Option<&Phrase> {
         self.problem.as_ref().filter(|_| self.name == UNREAD_REST)
     }
 }
@@ -63,7 +63,7 @@ pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
 }
 
 /// The number of unrecognised lines, if there are enough to start skimming and they make up at least a tenth of the input.
-pub(crate) fn skimmed_lines(sources: &[SourceReport]) -> Option<usize> {
+pub fn skimmed_lines(sources: &[SourceReport]) -> Option<usize> {
     let (mut unknown, mut all) = (0, 0);
     for block in sources.iter().filter(|source| source.problem.is_none()).flat_map(|source| &source.blocks) {
         let lines = block.lines.1.saturating_sub(block.lines.0) as usize + 1;
@@ -119,7 +119,8 @@ impl IssueReport {
 
 impl Report {
     /// The number of dismissed findings in all clusters.
-    pub(crate) fn dismissed_count(&self) -> usize {
+    #[doc(hidden)]
+    pub fn dismissed_count(&self) -> usize {
         self.clusters().iter().map(|(_, diagnosis)| diagnosis.dismissed.len()).sum()
     }
 
@@ -131,12 +132,14 @@ impl Report {
     }
 
     /// The current and the earlier states of all clusters.
-    pub(crate) fn states(&self) -> impl Iterator<Item = &Cluster> {
+    #[doc(hidden)]
+    pub fn states(&self) -> impl Iterator<Item = &Cluster> {
         self.clusters().into_iter().flat_map(|(cluster, _)| cluster.states())
     }
 
     /// The number of lines in all sources.
-    pub(crate) fn lines(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn lines(&self) -> u64 {
         self.sources.iter().map(|source| u64::from(source.lines)).sum()
     }
 
@@ -161,23 +164,23 @@ pub fn understood(sources: &[SourceReport]) -> bool {
 }
 
 /// Whether these blocks only say, in a person's words, that something does not work.
-pub(crate) fn is_complaint<'a>(blocks: impl IntoIterator<Item = &'a BlockReport> + Clone) -> bool {
+pub fn is_complaint<'a>(blocks: impl IntoIterator<Item = &'a BlockReport> + Clone) -> bool {
     blocks.clone().into_iter().all(BlockReport::is_prose) && blocks.into_iter().any(|block| block.resource.as_deref() == Some(COMPLAINT))
 }
 
 impl BlockReport {
     /// Whether a person has written it.
-    pub(crate) fn is_prose(&self) -> bool {
+    pub fn is_prose(&self) -> bool {
         self.format == "unknown" && matches!(self.resource.as_deref(), Some(PROSE | COMPLAINT))
     }
 
     /// Whether kubectl printed an error or a notice in place of an output.
-    pub(crate) fn is_error(&self) -> bool {
+    pub fn is_error(&self) -> bool {
         self.format == "server-error"
     }
 
     /// Whether its issues can be fields or rows that were not read. Elsewhere they are commands, prose or progress lines.
-    pub(crate) fn may_have_lost_data(&self) -> bool {
+    pub fn may_have_lost_data(&self) -> bool {
         matches!(&*self.format, "describe" | "objects" | "table")
     }
 }

@@ -4,7 +4,7 @@ mod kustomize;
 mod masked;
 mod numbering;
 mod output;
-pub(crate) mod preview;
+pub mod preview;
 mod progress;
 mod quote;
 mod reading;
@@ -15,7 +15,7 @@ mod source_report;
 mod stop;
 mod text;
 mod unjudged;
-pub(crate) mod unread;
+pub mod unread;
 mod walk;
 #[cfg(not(target_arch = "wasm32"))]
 mod workers;
@@ -33,7 +33,7 @@ use porthole_redact::literals::Literals;
 use porthole_redact::masked;
 use porthole_redact::scan::Scan;
 
-use crate::diagnose;
+use crate::diagnose::diagnose;
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::ingest::decode::MakeGb18030;
@@ -64,7 +64,8 @@ pub struct Session {
     successive: bool,
     sources: Vec<Source>,
     /// The number of the first source.
-    pub(crate) first: u32,
+    #[doc(hidden)]
+    pub first: u32,
     on_progress: Option<Callback>,
     /// The input at which the last read was cancelled or exhausted its budget.
     stopped_at: Option<usize>,
@@ -116,7 +117,8 @@ impl Session {
     }
 
     /// Sets how many bytes of memory what is read may take, by its estimate.
-    pub(crate) fn limit_memory(&mut self, bytes: usize) {
+    #[doc(hidden)]
+    pub fn limit_memory(&mut self, bytes: usize) {
         self.max_memory = Some(bytes);
     }
 
@@ -142,7 +144,8 @@ impl Session {
     }
 
     /// Like [`Self::add_origin`], for a file that is read whatever its type.
-    pub(crate) fn add_named(&mut self, name: &str, origin: Box<dyn Origin>) {
+    #[doc(hidden)]
+    pub fn add_named(&mut self, name: &str, origin: Box<dyn Origin>) {
         self.inputs.push(Input { name: name.to_owned(), origin, is_named: true, has_added_command: false });
     }
 
@@ -269,7 +272,8 @@ impl Session {
     }
 
     /// Whether the memory limit leaves room to verify a link, which holds several models and copies of the text at a time.
-    pub(crate) fn has_room_for_sharing(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_room_for_sharing(&self) -> bool {
         const MODELS: usize = 4;
         self.used_memory.saturating_mul(MODELS) <= self.max_memory()
     }
@@ -319,7 +323,7 @@ impl Session {
     fn diagnoser(&self, sources: &[SourceReport]) -> impl Fn(&Cluster) -> Diagnosis + use<'_> {
         let (is_stopped, is_excerpt) = (stop_notices(sources).next().is_some(), Totals::carried_by(sources).is_some());
         move |cluster| {
-            let mut diagnosis = diagnose::diagnose(cluster, &self.dismissals);
+            let mut diagnosis = diagnose(cluster, &self.dismissals);
             if is_stopped && !matches!(diagnosis.limit, Some(Limit::NotCollected | Limit::OneNamespace)) {
                 diagnosis.limit = Some(Limit::Stopped);
             }

@@ -9,7 +9,7 @@ mod drain;
 mod ends;
 mod evictions;
 pub mod failure;
-pub(crate) mod known;
+pub mod known;
 mod left;
 mod listed;
 mod loss;
@@ -22,8 +22,8 @@ mod requests;
 mod room;
 mod situation;
 mod sources;
-pub(crate) mod survivors;
-pub(crate) mod timing;
+pub mod survivors;
+pub mod timing;
 mod users;
 mod volumes;
 
@@ -121,7 +121,7 @@ pub struct Loss {
 
 impl Loss {
     /// Whether anything is down for a while.
-    pub fn is_outage(&self) -> bool {
+    pub(crate) fn is_outage(&self) -> bool {
         self.grave > 0 || self.stuck > 0 || self.down > 0
     }
 }
@@ -140,7 +140,7 @@ impl Moment {
     }
 
     /// The pods that move, each with a node that could take it. `touched` lists those nodes in the same order as their pods.
-    pub(crate) fn moves(&self) -> impl Iterator<Item = (&ObjectRef, &ObjectRef)> {
+    pub fn moves(&self) -> impl Iterator<Item = (&ObjectRef, &ObjectRef)> {
         let with = move |wanted: Fate| self.touched.iter().filter(move |(_, fate)| *fate == wanted).map(|(id, _)| id);
         with(Fate::Replaced).zip(with(Fate::Gets))
     }
@@ -194,7 +194,7 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
 }
 
 /// [`course`] for one of several simulations in the same cluster.
-pub(crate) fn course_in(known: &Known<'_>, failures: &[Failure]) -> Course {
+pub fn course_in(known: &Known<'_>, failures: &[Failure]) -> Course {
     let situation = Situation::new(known, failures);
     let lost = loss::lost(&situation);
     let mut course = Course {

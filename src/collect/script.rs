@@ -11,7 +11,7 @@ use crate::collect::resources::{BUILT_IN, CUSTOM, GATEWAY_ROUTES, POLICIES, SHOW
 use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 /// The file that the scripts write.
-pub const FILE: &str = "porthole.txt";
+pub(crate) const FILE: &str = "porthole.txt";
 /// The most unready pods whose logs are fetched.
 const MAX_PODS: usize = 50;
 /// Prints `NAMESPACE POD true,false 0,3 web-5d8f-`: whether each container is ready, the restarts of all containers, and the name that

@@ -33,7 +33,7 @@ pub(super) enum AnyObject<'a> {
 }
 
 impl<'a> AnyObject<'a> {
-    pub fn id(self) -> &'a ObjectRef {
+    pub(crate) fn id(self) -> &'a ObjectRef {
         match self {
             Self::Pod(it) => &it.id,
             Self::Node(it) => &it.id,
@@ -42,7 +42,7 @@ impl<'a> AnyObject<'a> {
     }
 
     /// The line that best shows the object's state.
-    pub fn line(self) -> Span {
+    pub(crate) fn line(self) -> Span {
         match self {
             Self::Pod(it) => queries::pod_line(it),
             Self::Node(it) => it.status.as_ref().map(|it| it.span).or(it.sightings.first().copied()).unwrap_or_default(),
@@ -59,7 +59,7 @@ impl<'a> AnyObject<'a> {
     }
 
     /// Whether it is healthy, if known.
-    pub fn is_well(self) -> Option<bool> {
+    pub(crate) fn is_well(self) -> Option<bool> {
         match self {
             Self::Pod(it) => it.is_well(),
             Self::Node(it) => it.is_ready(),
@@ -83,7 +83,7 @@ pub(super) struct Side<'a> {
 }
 
 impl<'a> Side<'a> {
-    pub fn new((cluster, diagnosis): Judged<'a>, sources: &'a [SourceReport], first: u32) -> Self {
+    pub(crate) fn new((cluster, diagnosis): Judged<'a>, sources: &'a [SourceReport], first: u32) -> Self {
         let mut side =
             Self { cluster, diagnosis, sources, first, homes: BTreeMap::new(), by_name: BTreeMap::new(), by_family: BTreeMap::new() };
         side.index();
@@ -106,7 +106,7 @@ impl<'a> Side<'a> {
     }
 
     /// Finds missing namespaces: the one in which the other text has most of these objects, if it has at least half.
-    pub fn fill_namespaces(&mut self, other: &Self) {
+    pub(crate) fn fill_namespaces(&mut self, other: &Self) {
         let mut homes: BTreeMap<&'a Kind, BTreeMap<Option<&'a str>, usize>> = BTreeMap::new();
         let mut without_namespace: BTreeMap<&'a Kind, usize> = BTreeMap::new();
         let mut places: Vec<(&'a Kind, &str, Option<&'a str>)> =
@@ -141,17 +141,17 @@ impl<'a> Side<'a> {
         id.namespace.as_deref().or_else(|| self.homes.get(&id.kind).copied().flatten())
     }
 
-    pub fn key(&self, id: &'a ObjectRef) -> Key<'a> {
+    pub(crate) fn key(&self, id: &'a ObjectRef) -> Key<'a> {
         (&id.kind, self.namespace(id), id.name.clone())
     }
 
     /// The key of objects that a controller creates one after the other.
-    pub fn family_key(&self, id: &'a ObjectRef) -> FamilyKey<'a> {
+    pub(crate) fn family_key(&self, id: &'a ObjectRef) -> FamilyKey<'a> {
         (&id.kind, WorkloadId::of(id).in_namespace(self.namespace(id)))
     }
 
     /// The complete list that would show an object of that kind and namespace.
-    pub fn list_of(&self, kind: &Kind, namespace: Option<&str>) -> Option<&'a Listing> {
+    pub(crate) fn list_of(&self, kind: &Kind, namespace: Option<&str>) -> Option<&'a Listing> {
         let scope = &self.cluster.scope;
         scope.covering(kind, namespace).or_else(|| {
             let home = self.homes.get(kind)?;
@@ -161,18 +161,18 @@ impl<'a> Side<'a> {
     }
 
     /// The object, or one of its family.
-    pub fn find(&self, key: &Key<'a>, family: &FamilyKey<'a>) -> Option<AnyObject<'a>> {
+    pub(crate) fn find(&self, key: &Key<'a>, family: &FamilyKey<'a>) -> Option<AnyObject<'a>> {
         self.by_name.get(key).copied().or_else(|| self.by_family.get(family)?.first().copied())
     }
 
     /// The block that contains a span.
-    pub fn block(&self, span: Span) -> Option<&'a BlockReport> {
+    pub(crate) fn block(&self, span: Span) -> Option<&'a BlockReport> {
         let source = self.sources.get(span.source.0.checked_sub(self.first)? as usize)?;
         source.blocks.iter().find(|it| (it.lines.0..=it.lines.1).contains(&span.line))
     }
 
     /// The first line of an actual output of kubectl.
-    pub fn answer(&self) -> Option<Evidence> {
+    pub(crate) fn answer(&self) -> Option<Evidence> {
         let answered = |it: &&BlockReport| !matches!(it.format.as_str(), "server-error" | "unknown");
         let found = self.sources.iter().zip(self.first..).find_map(|(source, at)| Some((at, source.blocks.iter().find(answered)?)));
         let (source, block) = found?;
@@ -180,12 +180,12 @@ impl<'a> Side<'a> {
         Some(Evidence { span, note: Phrase::default() })
     }
 
-    pub fn blocks(&self) -> impl Iterator<Item = &'a BlockReport> {
+    pub(crate) fn blocks(&self) -> impl Iterator<Item = &'a BlockReport> {
         self.sources.iter().flat_map(|it| &it.blocks)
     }
 
     /// Whether the text shows the object in full, not just as a row.
-    pub fn describes(&self, object: AnyObject<'a>) -> bool {
+    pub(crate) fn describes(&self, object: AnyObject<'a>) -> bool {
         object.sightings().iter().filter_map(|it| self.block(*it)).any(|it| matches!(it.format.as_str(), "describe" | "objects"))
     }
 }

@@ -16,17 +16,17 @@ pub(super) struct Troubles<'a> {
 }
 
 impl<'a> Troubles<'a> {
-    pub fn new(side: &'a Side<'a>) -> Self {
+    pub(crate) fn new(side: &'a Side<'a>) -> Self {
         Self { side, matcher: Matcher::of_findings(&side.diagnosis.findings, |id| side.family_key(id).1) }
     }
 
     /// The index of the finding in this text that matches `finding` from the other side, `of`.
-    pub fn counterpart(&self, finding: &'a Finding, of: &Side<'a>) -> Option<usize> {
+    pub(crate) fn counterpart(&self, finding: &'a Finding, of: &Side<'a>) -> Option<usize> {
         self.matcher.counterpart(&self.side.diagnosis.findings, finding, |id| of.family_key(id).1)
     }
 
     /// A different alarm about the same workload, which the other side's findings, `known`, do not include.
-    pub fn closer(&self, finding: &'a Finding, of: &Side<'a>, known: &Self) -> Option<usize> {
+    pub(crate) fn closer(&self, finding: &'a Finding, of: &Side<'a>, known: &Self) -> Option<usize> {
         if finding.subject.kind == Kind::Cluster {
             return None;
         }
@@ -37,7 +37,7 @@ impl<'a> Troubles<'a> {
     }
 
     /// Whether this text could show a finding of the other one: it has the kind of output that proved it there.
-    pub fn could_show(&self, finding: &'a Finding, of: &Side<'a>) -> bool {
+    pub(crate) fn could_show(&self, finding: &'a Finding, of: &Side<'a>) -> bool {
         let Some(block) = finding.evidence.iter().next().and_then(|it| of.block(it.span)) else { return true };
         let found = self.matching_object(&finding.subject, of);
         let own = |wanted: &dyn Fn(&BlockReport) -> bool| self.side.blocks().any(wanted);
@@ -69,12 +69,12 @@ impl<'a> Troubles<'a> {
     }
 
     /// The same object in this text, or one that replaced it.
-    pub fn matching_object(&self, object: &'a ObjectRef, of: &Side<'a>) -> Option<AnyObject<'a>> {
+    pub(crate) fn matching_object(&self, object: &'a ObjectRef, of: &Side<'a>) -> Option<AnyObject<'a>> {
         self.side.find(&of.key(object), &of.family_key(object))
     }
 
     /// The line with the same object in this text, or the list that lacks it.
-    pub fn line(&self, object: &'a ObjectRef, of: &Side<'a>) -> Option<Evidence> {
+    pub(crate) fn line(&self, object: &'a ObjectRef, of: &Side<'a>) -> Option<Evidence> {
         if let Some(found) = self.matching_object(object, of) {
             return Some(Evidence { span: found.line(), note: Phrase::default() });
         }

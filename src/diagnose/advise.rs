@@ -2,7 +2,7 @@
 
 pub(crate) mod causes;
 mod chain;
-pub(crate) mod change;
+pub mod change;
 mod comparison;
 pub(super) mod confidence;
 mod edits;

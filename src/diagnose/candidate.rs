@@ -2,8 +2,8 @@
 
 pub mod depth;
 mod draft;
-pub mod hazard;
-pub mod phase;
+pub(crate) mod hazard;
+pub(crate) mod phase;
 
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::schema::{Site, Tag};

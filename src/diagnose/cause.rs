@@ -7,36 +7,36 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Default, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_field_names, reason = "the fields are the keys of the file")]
-pub(crate) struct Causes {
+pub struct Causes {
     /// The fixes that the list replaces: the id of an entry, or `RULE_FILE.KEY`. The build resolves each to its English template.
     pub replaces: Vec<String>,
     /// The rule whose incidents list these causes beside its own fix.
     pub rule: String,
     pub causes: Vec<Cause>,
     /// A sentence in both languages that holds for every cause.
-    pub always: Option<[String; 2]>,
+    pub(crate) always: Option<[String; 2]>,
 }
 
 #[derive(Debug, Default, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_field_names, reason = "the fields are the keys of the file")]
-pub(crate) struct Cause {
+pub struct Cause {
     /// The name by which a rule can rule it out.
-    pub id: String,
+    pub(crate) id: String,
     /// It is listed only if all of these are true.
-    pub only: Vec<Fact>,
+    pub(crate) only: Vec<Fact>,
     /// It is left out if one of these is true.
-    pub unless: Vec<Fact>,
+    pub(crate) unless: Vec<Fact>,
     /// If all of these are true, it is the cause. Otherwise it is left out.
-    pub when: Vec<Fact>,
+    pub(crate) when: Vec<Fact>,
     /// If all of these are true, it is the cause. Otherwise it stays a possible one.
-    pub confirmed_by: Vec<Fact>,
+    pub(crate) confirmed_by: Vec<Fact>,
     /// A clause in English and in Chinese.
     pub cause: [String; 2],
     /// Likewise; it starts with a verb.
     pub fix: [String; 2],
     /// The command that distinguishes it from the others.
-    pub check: String,
+    pub(crate) check: String,
     /// The English `cause` and `fix` with a capital letter. The build fills them in.
     pub capitalised: [String; 2],
 }

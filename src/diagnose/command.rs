@@ -24,9 +24,10 @@ use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::argument::{Argument, FilePath, namespace_flag};
+pub(crate) use self::argument::FilePath;
+pub use self::argument::{Argument, namespace_flag};
 pub(crate) use self::call::{Call, Program};
-pub(crate) use self::request::Request;
+pub use self::request::Request;
 use crate::diagnose::result::finding::{Place, Step};
 use crate::diagnose::wording::{Worded, Wording};
 use crate::model::cluster::Cluster;
@@ -34,6 +35,7 @@ use crate::model::object_ref::ObjectRef;
 
 /// A [`Command`] from a template like that of `format!`: `command!("kubectl logs{of} {name}", of, name = pod.id.name)`. The template is
 /// literal words, and each slot takes an [`Argument`]. A slot must not be inside quotes.
+#[macro_export]
 macro_rules! command {
     (@value $name:ident) => {
         $name
@@ -49,11 +51,11 @@ macro_rules! command {
         ))
     };
 }
-pub(crate) use command;
+pub use command;
 
 /// A command line, or some words of one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Command {
+pub struct Command {
     /// In the order of the line. A call inside `$(…)` follows the call that contains it.
     calls: Vec<Call>,
     /// What follows the last word, such as a closing bracket.
@@ -62,16 +64,16 @@ pub(crate) struct Command {
 
 /// A command that a candidate suggests.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Suggestion {
-    pub command: Command,
-    pub place: Place,
+pub struct Suggestion {
+    pub(crate) command: Command,
+    pub(crate) place: Place,
     /// What it shows or does.
-    pub purpose: Wording,
+    pub(crate) purpose: Wording,
 }
 
 impl Command {
     /// Parses a line as a shell would. Never interpolate pasted text into `line`; use [`command!`], which quotes it.
-    pub(crate) fn parse(line: &str) -> Self {
+    pub fn parse(line: &str) -> Self {
         shell::parse(line)
     }
 
@@ -95,7 +97,7 @@ impl Command {
     }
 
     /// The command line, ready for a shell.
-    pub(crate) fn render(&self) -> String {
+    pub fn render(&self) -> String {
         let words = self.calls.iter().flat_map(|call| &call.words);
         words.flat_map(|word| [word.before.as_str(), word.spelling.as_str()]).chain([self.end.as_str()]).collect()
     }
@@ -115,7 +117,7 @@ impl Command {
     }
 
     /// A step to run wherever kubectl works.
-    pub(crate) fn step(&self, purpose: Phrase) -> Step {
+    pub fn step(&self, purpose: Phrase) -> Step {
         self.step_at(Place::Kubectl, purpose)
     }
 
@@ -125,11 +127,11 @@ impl Command {
     }
 
     /// A step to run in a shell on a node.
-    pub(crate) fn step_on(&self, node: &str, purpose: Phrase) -> Step {
+    pub fn step_on(&self, node: &str, purpose: Phrase) -> Step {
         self.step_at(Place::Node(node.to_owned()), purpose)
     }
 
-    pub(crate) fn step_at(&self, place: Place, purpose: Phrase) -> Step {
+    pub fn step_at(&self, place: Place, purpose: Phrase) -> Step {
         Step { command: self.render(), place, purpose, safe: !self.is_mutating() }
     }
 
@@ -168,7 +170,7 @@ impl fmt::Display for Command {
 impl Suggestion {
     /// The step, adapted to the cluster's distribution and to the user's client. `namespace` is that of its finding.
     /// `None` if it must not be suggested. Every command passes through here exactly once.
-    pub(crate) fn fitted(&self, cluster: &Cluster, namespace: Option<&str>) -> Option<Step> {
+    pub fn fitted(&self, cluster: &Cluster, namespace: Option<&str>) -> Option<Step> {
         let (step, _, is_safe) = self.fit(cluster, namespace);
         is_safe.then_some(step)
     }
@@ -204,18 +206,20 @@ impl Suggestion {
 }
 
 /// [`Suggestion::fitted`] for the steps of the inspector and of what-if.
-pub(crate) fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
+pub fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
     *steps = steps.iter().filter_map(|step| step.suggestion().fitted(cluster, None)).collect();
 }
 
 /// A [`Step`] holds its command only as text, so the command is read from that.
 impl Step {
-    pub(crate) fn suggestion(&self) -> Suggestion {
+    #[doc(hidden)]
+    pub fn suggestion(&self) -> Suggestion {
         Command::parse(&self.command).suggest_at(self.place.clone(), self.purpose.wording())
     }
 
     /// Its command as if the user had typed it, to compare it with those in the input.
-    pub(crate) fn as_typed(&self) -> CommandLine {
+    #[doc(hidden)]
+    pub fn as_typed(&self) -> CommandLine {
         CommandLine::parse(&self.command)
     }
 }

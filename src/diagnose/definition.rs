@@ -21,7 +21,7 @@ pub struct Rule {
     pub summary: Text,
     /// The outputs that can show it.
     pub needs: &'static str,
-    pub(crate) depth: Depth,
+    pub depth: Depth,
     /// Whether what it finds has a cause of its own that is still unknown, although it explains other findings: a node that is low on disk space.
     pub(crate) is_symptom: bool,
     /// The part that fails, then the part that it cannot reach or use, if any. If empty, the kind of the subject decides.

@@ -4,9 +4,9 @@ pub(crate) mod facts;
 pub(crate) mod innermost_error;
 mod queries;
 pub(crate) mod recency;
-pub(crate) mod scheduler;
+pub mod scheduler;
 pub(crate) mod speaker;
-pub(crate) mod standing;
+pub mod standing;
 mod victims;
 
 use std::cell::OnceCell;

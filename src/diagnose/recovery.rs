@@ -6,14 +6,14 @@
 
 pub(super) mod changed;
 pub(super) mod check;
-pub(crate) mod decision;
+pub mod decision;
 pub(crate) mod failure;
 pub mod follow_up;
 mod gate;
 pub mod matcher;
 pub mod outcome;
 pub(super) mod outdated;
-pub(crate) mod proof;
+pub mod proof;
 mod restart;
 pub(super) mod review;
 mod same_test;
@@ -37,7 +37,7 @@ pub(crate) const NOTE_ID: &str = "fault-over";
 
 /// What became of an incident that is no longer open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum State {
+pub enum State {
     /// Its objects may have been changed and look well, but the proof is missing.
     Unconfirmed,
     /// Its object has vanished.
@@ -47,7 +47,7 @@ pub(crate) enum State {
 
 impl State {
     /// Its name in the JSON report.
-    pub(crate) const fn id(self) -> &'static str {
+    pub const fn id(self) -> &'static str {
         match self {
             Self::Unconfirmed => "unconfirmed",
             Self::Gone => "gone",
@@ -58,7 +58,7 @@ impl State {
 
 /// The story of such an incident. Its note has the quoted lines, and the checks that are still needed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct PastIncident {
+pub struct PastIncident {
     pub state: State,
     /// The rule of its root.
     pub rule: String,
@@ -79,7 +79,7 @@ pub(crate) struct PastIncident {
     /// The titles of the effects that no newer output covers.
     pub not_checked: Vec<Phrase>,
     /// The rule and subject of each of its findings, with whether that is proved to be over.
-    pub members: Vec<(String, ObjectRef, bool)>,
+    pub(crate) members: Vec<(String, ObjectRef, bool)>,
 }
 
 /// An incident of an earlier state.
@@ -103,18 +103,21 @@ impl EarlierIncident<'_> {
 
 impl Diagnosis {
     /// The incidents that are no longer open, each with its note. Those that still need a check come first.
-    pub(crate) fn past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
+    #[doc(hidden)]
+    pub fn past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
         self.findings.iter().filter_map(|note| Some((note, note.past_incident()?)))
     }
 
     /// The one that the headline is about.
-    pub(crate) fn leading_past_incident(&self) -> Option<(&Finding, &PastIncident)> {
+    #[doc(hidden)]
+    pub fn leading_past_incident(&self) -> Option<(&Finding, &PastIncident)> {
         let note = self.headline_and_note().1?;
         Some((note, note.past_incident()?))
     }
 
     /// All but that one.
-    pub(crate) fn further_past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
+    #[doc(hidden)]
+    pub fn further_past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
         self.past_incidents().skip(usize::from(self.leading_past_incident().is_some()))
     }
 }

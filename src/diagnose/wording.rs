@@ -1,9 +1,9 @@
 //! What a text will say: which template, with which values. Only `render` turns it into sentences.
 
-pub mod duration;
-pub mod entry_fix;
-pub mod entry_title;
-pub mod short_why;
+pub(crate) mod duration;
+pub(crate) mod entry_fix;
+pub(crate) mod entry_title;
+pub(crate) mod short_why;
 
 use std::borrow::Cow;
 
@@ -37,10 +37,10 @@ pub(crate) use say;
 const NAME_SLOTS: [&str; 7] = ["name", "node", "pod", "workload", "host", "which", "who"];
 
 /// The values of a template, by slot.
-pub(crate) type Values = Vec<(&'static str, Wording)>;
+pub type Values = Vec<(&'static str, Wording)>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Wording {
+pub enum Wording {
     #[default]
     Empty,
     /// A name, a number or a quote. It is shown unchanged in both languages.
@@ -72,7 +72,7 @@ pub(crate) enum Wording {
 
 /// What an unknown name stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Noun {
+pub enum Noun {
     Pod,
     Node,
     Other,
@@ -80,7 +80,7 @@ pub(crate) enum Noun {
 
 /// How two texts are joined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Joint {
+pub enum Joint {
     /// Two parts of one sentence.
     Direct,
     Sentences,

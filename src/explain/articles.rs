@@ -10,7 +10,7 @@ use crate::model::products::product;
 include!(concat!(env!("OUT_DIR"), "/articles.rs"));
 
 /// The synonyms for an article.
-pub fn other_names(id: &str) -> &'static [&'static str] {
+pub(crate) fn other_names(id: &str) -> &'static [&'static str] {
     OTHER_NAMES.iter().find(|(of, _)| *of == id).map_or(&[], |(_, names)| names)
 }
 
@@ -25,7 +25,7 @@ pub fn article(id: &str) -> Option<&'static Article> {
 }
 
 /// The article with this name, in either language: its id, its name, another name, or a name that kubectl accepts for its kind.
-pub fn named(name: &str) -> Option<&'static Article> {
+pub(crate) fn named(name: &str) -> Option<&'static Article> {
     let own = |wanted: &str| {
         let is = |it: &str| plain(it) == wanted || plain(it.split(['(', '（']).next().unwrap_or_default()) == wanted;
         let other = |id: &str| other_names(id).iter().any(|it| is(it));
@@ -41,7 +41,7 @@ pub fn article_for(product_id: &str) -> Option<&'static Article> {
 }
 
 /// The article that is about the product itself. That of its role can be wrong for it, except for a pod network.
-pub(crate) fn article_about(product_id: &str) -> Option<&'static Article> {
+pub fn article_about(product_id: &str) -> Option<&'static Article> {
     let is_network = product(product_id).is_some_and(|product| product.role == Role::Cni);
     article(product_id).or_else(|| article(whole(product_id).or(is_network.then_some("cni"))?))
 }

@@ -25,13 +25,13 @@ const PEERS: [(&str, Text); 12] = [
     ("storage", text!("the storage system", "存储系统")),
 ];
 
-pub(crate) fn peer(id: &str) -> Option<Phrase> {
+pub fn peer(id: &str) -> Option<Phrase> {
     let general = PEERS.iter().find(|(known, _)| *known == id).map(|(_, name)| name.phrase());
     general.or_else(|| Some(Phrase::untranslated(record(id)?.name)))
 }
 
 /// What happens if it stops, what it talks to and how to check it, each with its heading.
-pub(crate) fn facts(record: &Record) -> Vec<(Text, Phrase)> {
+pub fn facts(record: &Record) -> Vec<(Text, Phrase)> {
     let peers = record
         .peers
         .split_whitespace()

@@ -78,11 +78,11 @@ pub(crate) mod article_id {
     use crate::explain::article::Article;
     use crate::explain::articles;
 
-    pub fn serialize<S: Serializer>(article: &Option<&'static Article>, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(article: &Option<&'static Article>, serializer: S) -> Result<S::Ok, S::Error> {
         article.map(|it| it.id).serialize(serializer)
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<&'static Article>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<&'static Article>, D::Error> {
         Ok(Option::<String>::deserialize(deserializer)?.and_then(|id| articles::article(&id)))
     }
 }

@@ -2,11 +2,11 @@
 //!
 //! Source of names and defaults: `--help` of Kubernetes 1.36 and its etcd. Where releases differ, the meaning says so and no default is given.
 
-pub mod command;
-pub mod config;
+pub(crate) mod command;
+pub(crate) mod config;
 mod field;
-pub mod flag;
-pub mod table;
+pub(crate) mod flag;
+pub(crate) mod table;
 
 mod common;
 mod etcd;
@@ -30,7 +30,7 @@ use crate::explain::flags::table::Table;
 include!(concat!(env!("OUT_DIR"), "/flags.rs"));
 
 /// Shown for a flag that is in no catalogue.
-pub const NO_NOTE: Text = text!("Porthole has no description for this flag.", "Porthole 没有收录这个参数的说明。");
+pub(crate) const NO_NOTE: Text = text!("Porthole has no description for this flag.", "Porthole 没有收录这个参数的说明。");
 
 /// The catalogue of a component, by product id: its own flags come before shared ones and so override them.
 fn catalogue(component: &str) -> &'static [Table] {
@@ -49,7 +49,7 @@ fn catalogue(component: &str) -> &'static [Table] {
 const COMPONENTS: [&str; 6] = ["kube-apiserver", "etcd", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
 
 /// Shown for a flag without a default, or with one that differs between current releases.
-pub const NO_DEFAULT: Text = text!("There is no default, or the default varies by release.", "没有默认值，或者各版本的默认值不同。");
+pub(crate) const NO_DEFAULT: Text = text!("There is no default, or the default varies by release.", "没有默认值，或者各版本的默认值不同。");
 
 /// Each component that has a flag of that name, with the flag. For kubelet and kube-proxy, also takes the name of a field in their
 /// configuration file, and gives the default there.
@@ -58,7 +58,7 @@ pub fn look_up(name: &str) -> Vec<(&'static str, Flag)> {
 }
 
 /// Every flag, with its component.
-pub fn every_flag() -> impl Iterator<Item = (&'static str, Flag)> {
+pub(crate) fn every_flag() -> impl Iterator<Item = (&'static str, Flag)> {
     let of = |component| catalogue(component).iter().flat_map(|table| table.flags()).map(move |flag| (component, flag));
     COMPONENTS.into_iter().flat_map(of)
 }
@@ -72,7 +72,7 @@ fn in_file(component: &str, field: &str) -> Option<Flag> {
 }
 
 /// Whether there is a catalogue for a component.
-pub fn knows(component: &str) -> bool {
+pub(crate) fn knows(component: &str) -> bool {
     !catalogue(component).is_empty()
 }
 

@@ -39,7 +39,7 @@ impl TermKind {
     const ALL: [Self; 7] = [Self::Kind, Self::Status, Self::Condition, Self::Reason, Self::Exit, Self::Signal, Self::Term];
 
     /// The display name.
-    pub const fn name(self) -> Text {
+    pub(crate) const fn name(self) -> Text {
         match self {
             Self::Kind => text!("resource kind", "资源类型"),
             Self::Status => text!("state", "状态"),
@@ -94,12 +94,12 @@ fn find(category: TermKind, word: &str) -> Option<Phrase> {
 }
 
 /// Every meaning of a word, with its category.
-pub fn meanings(word: &str) -> Vec<(TermKind, Phrase)> {
+pub(crate) fn meanings(word: &str) -> Vec<(TermKind, Phrase)> {
     TermKind::ALL.into_iter().filter_map(|category| Some((category, term_meaning(category, word)?))).collect()
 }
 
 /// The glossary entries: category, words and meaning.
-pub fn entries() -> impl Iterator<Item = (TermKind, &'static str, Phrase)> {
+pub(crate) fn entries() -> impl Iterator<Item = (TermKind, &'static str, Phrase)> {
     ENTRIES.iter().map(|&(category, words, meaning)| (category, words, meaning.phrase()))
 }
 

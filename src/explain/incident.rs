@@ -1,12 +1,12 @@
 //! The data for drawing an incident: how far a pod's startup got, which pods a lost node took down, or which hop between client and server
 //! fails. Every state comes from the model. Independent of geometry and the DOM.
 
-pub(crate) mod dependencies;
+pub mod dependencies;
 mod node;
 mod parts;
 pub mod selection;
-pub(crate) mod stage;
-pub(crate) mod start;
+pub mod stage;
+pub mod start;
 mod way;
 
 use std::collections::BTreeSet;

@@ -11,7 +11,7 @@ use crate::model::part::PartId;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Inspection {
     /// The objects that the part represents.
-    pub objects: Vec<ObjectRef>,
+    pub(crate) objects: Vec<ObjectRef>,
     /// The id of the known component that it is or runs.
     pub component: Option<String>,
     /// What it is, if only the text shows that.
@@ -21,7 +21,7 @@ pub struct Inspection {
     /// Whether it is missing or has failed already, so that simulating its failure makes no sense.
     pub is_down: bool,
     /// Whether to show the stages of pod startup.
-    pub shows_start: bool,
+    pub(crate) shows_start: bool,
     /// Its facts under their headings.
     pub sections: Vec<FactSection>,
     /// Its events, warnings first.

@@ -11,9 +11,9 @@ pub enum Subject {
 }
 
 impl Subject {
-    pub(crate) const ALL: [Self; 2] = [Self::Command, Self::Request];
+    pub const ALL: [Self; 2] = [Self::Command, Self::Request];
 
-    pub(crate) const fn title(self) -> Text {
+    pub const fn title(self) -> Text {
         match self {
             Self::Command => text!("Follow a command", "跟踪一条命令"),
             Self::Request => text!("Follow a request", "跟踪一个请求"),
@@ -22,7 +22,7 @@ impl Subject {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Actor {
+pub enum Actor {
     Kubectl,
     ApiServer,
     Etcd,
@@ -44,27 +44,27 @@ pub(crate) enum Actor {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Journey {
-    pub(crate) areas: Vec<Area>,
+    pub areas: Vec<Area>,
     /// All steps, also those after the one that fails.
-    pub(crate) hops: Vec<Hop>,
+    pub hops: Vec<Hop>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Area {
+pub struct Area {
     /// Empty for what is outside the cluster.
     pub title: Phrase,
     pub stations: Vec<Station>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Station {
+pub struct Station {
     pub actor: Actor,
     pub name: Phrase,
     pub label: Phrase,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Hop {
+pub struct Hop {
     pub from: Actor,
     pub to: Actor,
     pub title: Phrase,
@@ -77,7 +77,7 @@ pub(crate) struct Hop {
 
 impl Journey {
     /// The steps up to the first that fails.
-    pub(crate) fn reached(&self) -> &[Hop] {
+    pub fn reached(&self) -> &[Hop] {
         self.hops.split_inclusive(|hop| hop.obstacle.is_some()).next().unwrap_or_default()
     }
 }

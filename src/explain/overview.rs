@@ -50,7 +50,7 @@ fn counts(cluster: &Cluster) -> Vec<Fact> {
 }
 
 /// The facts that do not count objects, and so also hold for an excerpt.
-pub(crate) fn properties(cluster: &Cluster) -> Vec<Fact> {
+pub fn properties(cluster: &Cluster) -> Vec<Fact> {
     let mut facts = Vec::new();
     if let Some(Seen { value, span }) = &cluster.version {
         facts.push(read(text!("Kubernetes", "Kubernetes"), Phrase::untranslated(value), Some(*span)));

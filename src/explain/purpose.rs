@@ -14,14 +14,14 @@ use crate::model::records::{custom_kinds, record};
 static PURPOSES: &[(&str, Text, Option<Text>)] = include!(concat!(env!("OUT_DIR"), "/purposes.rs"));
 
 /// What a part is for.
-pub(crate) struct Purpose {
+pub struct Purpose {
     pub sentence: Phrase,
     /// What fails without it.
     pub without: Option<Text>,
 }
 
 /// The purpose of a part, which is that of its product if it has one. `None` for an arrow, a note or an event.
-pub(crate) fn purpose(part: &PartId, product: Option<&str>) -> Option<Purpose> {
+pub fn purpose(part: &PartId, product: Option<&str>) -> Option<Purpose> {
     product.and_then(of_product).or_else(|| match part {
         PartId::Kubectl => named("kubectl"),
         PartId::Endpoint => named("load-balancer-endpoint"),

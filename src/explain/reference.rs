@@ -104,7 +104,7 @@ pub struct Topic {
     pub group: Group,
     pub name: Phrase,
     /// Its article, if there is one.
-    pub article: Option<&'static Article>,
+    pub(crate) article: Option<&'static Article>,
     /// The names by which prose refers to it, in either language.
     names: Vec<String>,
     /// The search keys, normalised by [`plain`].

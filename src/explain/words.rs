@@ -8,7 +8,7 @@ use crate::model::moment::MomentKind;
 use crate::model::part::Section;
 
 /// A component's role in the cluster.
-pub const fn role(role: Role) -> Text {
+pub(crate) const fn role(role: Role) -> Text {
     match role {
         Role::ApiServer => text!("API server", "API Server"),
         Role::Etcd => text!("cluster database", "集群数据库"),
@@ -35,7 +35,7 @@ pub const fn role(role: Role) -> Text {
 }
 
 /// A section of the picture.
-pub const fn section(section: Section) -> Text {
+pub(crate) const fn section(section: Section) -> Text {
     match section {
         Section::ControlPlane => text!("Control plane", "控制平面"),
         Section::EveryNode => text!("On every node", "每个节点都有"),

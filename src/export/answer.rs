@@ -8,7 +8,7 @@ use crate::diagnose::result::incident::Incident;
 
 /// What the headline is about.
 #[derive(Clone, Copy)]
-pub(crate) enum Subject<'a> {
+pub enum Subject<'a> {
     /// An open incident. Its [`ShortAnswer`](crate::export::short::ShortAnswer) has the reason, the proof, the fix, the effects and the
     /// next step.
     Incident(&'a Incident),
@@ -20,13 +20,13 @@ pub(crate) enum Subject<'a> {
     Input,
 }
 
-pub(crate) struct Answer<'a> {
-    pub headline: Headline,
+pub struct Answer<'a> {
+    pub(crate) headline: Headline,
     pub subject: Subject<'a>,
 }
 
 impl<'a> Answer<'a> {
-    pub(crate) fn new(diagnosis: &'a Diagnosis) -> Self {
+    pub fn new(diagnosis: &'a Diagnosis) -> Self {
         let (headline, note) = diagnosis.headline_and_note();
         let subject = match (diagnosis.incidents.first(), note) {
             (Some(incident), _) => Subject::Incident(incident),
@@ -36,7 +36,7 @@ impl<'a> Answer<'a> {
         Self { headline, subject }
     }
 
-    pub(crate) const fn note(&self) -> Option<&'a Finding> {
+    pub const fn note(&self) -> Option<&'a Finding> {
         if let Subject::Note(note) = self.subject { Some(note) } else { None }
     }
 }

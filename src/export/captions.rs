@@ -121,7 +121,7 @@ fn of_objects(caption: &Caption) -> Phrase {
 }
 
 /// The purpose of an edge and its port. `told` is whether the input shows the port; otherwise it is the default.
-pub fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
+pub(crate) fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
     let what = match what {
         EdgePurpose::Command => text!("all kubectl commands, over HTTPS", "kubectl 发出的每条命令，经 HTTPS").phrase(),
         EdgePurpose::Request => text!("requests to the Kubernetes API, over HTTPS", "发往 Kubernetes API 的请求，经 HTTPS").phrase(),

@@ -70,7 +70,7 @@ pub(super) fn compose_within(it: &Comparison, names: (&str, &str), mut page: Com
 }
 
 /// Which text is the older, and how that is known.
-pub fn order_phrase(known_by: KnownBy, (older, newer): (&str, &str)) -> Phrase {
+pub(crate) fn order_phrase(known_by: KnownBy, (older, newer): (&str, &str)) -> Phrase {
     match known_by {
         KnownBy::Ages => phrase!(
             "Older: {older}. Newer: {newer} (based on the AGE values).",

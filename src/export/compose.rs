@@ -1,11 +1,11 @@
 //! [`Report`] → [`Block`]s in one language: incidents, then notes, then what was read and what it does not cover. Decides order and length,
 //! but not formatting.
 
-pub(crate) mod assistant;
+pub mod assistant;
 mod background;
-pub(crate) mod headlines;
+pub mod headlines;
 mod next;
-pub(crate) mod object;
+pub mod object;
 mod past;
 mod short_incident;
 pub mod summary;

@@ -37,47 +37,47 @@ pub(super) struct Composer<'a> {
 }
 
 impl<'a> Composer<'a> {
-    pub fn new(lang: Lang, quote: Quote<'a>) -> Self {
+    pub(crate) fn new(lang: Lang, quote: Quote<'a>) -> Self {
         Self::with_inputs(lang, quote, &[])
     }
 
-    pub fn with_inputs(lang: Lang, quote: Quote<'a>, inputs: &'a [SourceReport]) -> Self {
+    pub(crate) fn with_inputs(lang: Lang, quote: Quote<'a>, inputs: &'a [SourceReport]) -> Self {
         Self { lang, quote, blocks: Vec::new(), inputs, outputs: Outputs::new(inputs), search: Rc::default(), is_short: false }
     }
 
-    pub fn translate(&self, phrase: &Phrase) -> String {
+    pub(crate) fn translate(&self, phrase: &Phrase) -> String {
         printable(phrase.get(self.lang), MAX_PROSE_CHARS)
     }
 
-    pub fn heading(&mut self, text: Text) {
+    pub(crate) fn heading(&mut self, text: Text) {
         self.blocks.push(Block::Heading { severity: None, text: text.get(self.lang).to_owned() });
     }
 
-    pub fn label(&mut self, text: Text) {
+    pub(crate) fn label(&mut self, text: Text) {
         self.blocks.push(Block::Label(text.get(self.lang).to_owned()));
     }
 
-    pub fn paragraph(&mut self, phrase: &Phrase) {
+    pub(crate) fn paragraph(&mut self, phrase: &Phrase) {
         let text = self.translate(phrase);
         if !text.is_empty() {
             self.blocks.push(Block::Paragraph(text));
         }
     }
 
-    pub fn item(&mut self, depth: usize, phrase: &Phrase) {
+    pub(crate) fn item(&mut self, depth: usize, phrase: &Phrase) {
         let text = self.translate(phrase);
         self.blocks.push(Block::Item { depth, text });
     }
 
     /// Ends a list that shows only the first of its items.
-    pub fn count_rest(&mut self, all: usize, shown: usize) {
+    pub(crate) fn count_rest(&mut self, all: usize, shown: usize) {
         if all > shown {
             self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all - shown));
         }
     }
 
     /// The fix of a finding as a diff, if it has one.
-    pub fn diff(&mut self, finding: &Finding) {
+    pub(crate) fn diff(&mut self, finding: &Finding) {
         let quotation = |hunk: &Hunk| {
             let rows = hunk.rows().into_iter().map(|(sign, text)| printable(&format!("{sign} {text}"), MAX_PROSE_CHARS) + "\n");
             Quotation { place: printable(&hunk.place(), MAX_QUOTED_CHARS), text: rows.collect(), note: String::new() }
@@ -89,7 +89,7 @@ impl<'a> Composer<'a> {
     }
 
     /// The line at which a span begins; `note` is printable already.
-    pub fn quotation(&self, span: Span, note: String) -> Quotation {
+    pub(crate) fn quotation(&self, span: Span, note: String) -> Quotation {
         let line = (self.quote)(span);
         let place = printable(&format!("{}:{}", line.source, line.number), MAX_QUOTED_CHARS);
         Quotation { place, text: printable(&shorten_quote(line.text.trim_end(), MAX_QUOTED_CHARS), MAX_QUOTED_CHARS), note }

@@ -10,7 +10,7 @@ use crate::model::node::Node;
 /// Numbers of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
-pub struct NodeCounts {
+pub(crate) struct NodeCounts {
     /// Nodes in the text.
     pub total: usize,
     /// Control-plane nodes; `None` if the roles of some node are unknown.
@@ -23,7 +23,7 @@ pub struct NodeCounts {
 
 impl NodeCounts {
     /// Counts the nodes of a cluster.
-    pub fn new(cluster: &Cluster) -> Self {
+    pub(crate) fn new(cluster: &Cluster) -> Self {
         let total = cluster.nodes.len();
         let roles_known = total > 0 && cluster.nodes.values().all(|node| node.roles_seen.is_some());
         let control_plane = roles_known.then(|| cluster.nodes.values().filter(|node| node.is_control_plane()).count());
@@ -38,7 +38,7 @@ impl NodeCounts {
 }
 
 /// Pods by STATUS, without those of unknown status.
-pub fn pods_by_status(cluster: &Cluster) -> BTreeMap<&str, usize> {
+pub(crate) fn pods_by_status(cluster: &Cluster) -> BTreeMap<&str, usize> {
     let mut counts = BTreeMap::new();
     // The pods that are not noteworthy are all Running, and nearly all pods are among them.
     counts.extend(Some(("Running", cluster.pods.len().saturating_sub(cluster.told.len()))).filter(|(_, count)| *count > 0));
@@ -49,7 +49,7 @@ pub fn pods_by_status(cluster: &Cluster) -> BTreeMap<&str, usize> {
 }
 
 /// Objects by kind.
-pub fn objects_by_kind(cluster: &Cluster) -> BTreeMap<&str, usize> {
+pub(crate) fn objects_by_kind(cluster: &Cluster) -> BTreeMap<&str, usize> {
     let mut counts = BTreeMap::new();
     let nodes = cluster.nodes.values().map(|node| &node.id);
     for object in nodes.chain(cluster.pods.keys()).chain(cluster.others.keys()) {

@@ -8,19 +8,19 @@ use crate::diagnose::result::finding::Finding;
 use crate::export::line::{Line, Quote};
 
 /// One line and the lines that replace it.
-pub(crate) struct Hunk {
-    pub before: Line,
+pub struct Hunk {
+    pub(crate) before: Line,
     pub after: Vec<String>,
 }
 
 impl Hunk {
     /// `app.yaml:14`.
-    pub(crate) fn place(&self) -> String {
+    pub fn place(&self) -> String {
         format!("{}:{}", self.before.source, self.before.number)
     }
 
     /// The lines with their signs: `-`, `+`, or a space for a line that stays.
-    pub(crate) fn rows(&self) -> Vec<(char, &str)> {
+    pub fn rows(&self) -> Vec<(char, &str)> {
         let stays = self.after.first() == Some(&self.before.text);
         let added = self.after.iter().skip(usize::from(stays)).map(|it| ('+', it.as_str()));
         std::iter::once((if stays { ' ' } else { '-' }, self.before.text.as_str())).chain(added).collect()
@@ -28,7 +28,7 @@ impl Hunk {
 }
 
 /// The changed lines in the order of the text. Empty if any edit cannot be shown, because a part of a fix would mislead.
-pub(crate) fn hunks(finding: &Finding, quote: Quote<'_>) -> Vec<Hunk> {
+pub fn hunks(finding: &Finding, quote: Quote<'_>) -> Vec<Hunk> {
     let mut hunks = BTreeMap::new();
     let mut is_complete = true;
     for edit in finding.edits() {

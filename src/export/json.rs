@@ -1,7 +1,7 @@
 //! [`Report`] → JSON for programs, schema 1. Fields may be added, but never changed.
 
 pub mod compared;
-pub(crate) mod handbook;
+pub mod handbook;
 mod observations;
 mod schema;
 
@@ -14,7 +14,7 @@ use crate::diagnose::result::verdict::Verdict;
 use crate::diagnose::views::search::Search;
 use crate::export::counts::{NodeCounts, objects_by_kind, pods_by_status};
 use crate::export::diff::hunks;
-pub use crate::export::json::schema::Document;
+pub(crate) use crate::export::json::schema::Document;
 use crate::export::json::schema::{
     BlockJson, ChangeJson, ClusterJson, EarlierJson, EvidenceJson, FindingJson, GapJson, HunkJson, IncidentJson, IssueJson, NextJson,
     ObjectJson, PodsJson, ResolvedJson, SourceJson, StepJson, UnexplainedJson, ValueJson,

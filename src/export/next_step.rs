@@ -21,7 +21,7 @@ use crate::export::answer::{Answer, Subject};
 use crate::report::outputs::Outputs;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum NextStep<'a> {
+pub enum NextStep<'a> {
     /// A command that repairs the fault, or whose output can change the answer.
     Run(&'a Step),
     /// The first step for each namespace. The user knows which application fails.
@@ -37,7 +37,7 @@ pub(crate) enum NextStep<'a> {
 
 impl<'a> NextStep<'a> {
     /// The first command, if there is one.
-    pub(crate) fn first(&self) -> Option<&'a Step> {
+    pub fn first(&self) -> Option<&'a Step> {
         match self {
             Self::Run(step) => Some(step),
             Self::Choose(choices) => choices.first().map(|(_, step)| *step),
@@ -52,7 +52,7 @@ impl<'a> NextStep<'a> {
 }
 
 /// What is known so far.
-pub(crate) struct Case<'a, 'o> {
+pub struct Case<'a, 'o> {
     diagnosis: &'a Diagnosis,
     search: &'a Search,
     outputs: &'o Outputs<'o>,
@@ -63,12 +63,12 @@ pub(crate) struct Case<'a, 'o> {
 }
 
 impl<'a, 'o> Case<'a, 'o> {
-    pub(crate) const fn new(diagnosis: &'a Diagnosis, search: &'a Search, outputs: &'o Outputs<'o>) -> Self {
+    pub const fn new(diagnosis: &'a Diagnosis, search: &'a Search, outputs: &'o Outputs<'o>) -> Self {
         Self { diagnosis, search, outputs, also_run: Vec::new(), namespace: None }
     }
 
     /// The step for an incident, or for a text without one.
-    pub(crate) fn next_step(&self, incident: Option<&'a Incident>) -> NextStep<'a> {
+    pub fn next_step(&self, incident: Option<&'a Incident>) -> NextStep<'a> {
         let Some((incident, root)) = incident.and_then(|incident| Some((incident, self.diagnosis.findings.get(incident.root)?))) else {
             return self.without_incident();
         };
@@ -116,7 +116,7 @@ impl<'a, 'o> Case<'a, 'o> {
     }
 
     /// All commands of an incident that are still worth running.
-    pub(crate) fn open_steps(&self, incident: &'a Incident) -> Vec<&'a Step> {
+    pub fn open_steps(&self, incident: &'a Incident) -> Vec<&'a Step> {
         if self.is_confirmed(incident) {
             Vec::new()
         } else {

@@ -9,7 +9,7 @@ use crate::layout::scene::{Caption, Drawn, Face, Format, Health, Part, Scene, Sh
 pub type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;
 
 /// The parts of a scene as a tree.
-pub struct Outline<'a> {
+pub(crate) struct Outline<'a> {
     /// Its parts by their index in the scene, without meters and axis lines, which need the exact layout.
     pub parts: Vec<Option<&'a Part>>,
     /// The direct children of each part.
@@ -18,7 +18,7 @@ pub struct Outline<'a> {
 
 impl<'a> Outline<'a> {
     /// The outline of a scene.
-    pub fn new(scene: &'a Scene) -> Self {
+    pub(crate) fn new(scene: &'a Scene) -> Self {
         // In the architecture, a section is only a title above a lane.
         let has_titles = scene.is_fitted();
         let is_kept = |it: &&Part| {
@@ -36,12 +36,12 @@ impl<'a> Outline<'a> {
     }
 
     /// Whether it contains other parts.
-    pub fn has_children(&self, part: usize) -> bool {
+    pub(crate) fn has_children(&self, part: usize) -> bool {
         self.inside.get(part).is_some_and(|it| !it.is_empty())
     }
 
     /// Whether one of the two contains the other, or both are the same.
-    pub fn nested(&self, a: usize, b: usize) -> bool {
+    pub(crate) fn nested(&self, a: usize, b: usize) -> bool {
         self.within(a, b) || self.within(b, a)
     }
 
@@ -55,7 +55,7 @@ impl<'a> Outline<'a> {
 }
 
 /// The lines on a part, with the number of its squares.
-pub fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
+pub(crate) fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
     let mut lines: Vec<String> = part
         .captions
         .iter()
@@ -74,7 +74,7 @@ pub fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
 
 /// The look of a part.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub(crate) enum Look {
     /// Healthy.
     Ok,
     /// Needs attention.
@@ -88,7 +88,7 @@ pub enum Look {
 }
 
 /// The look of a part.
-pub fn shape_look(part: &Part) -> Look {
+pub(crate) fn shape_look(part: &Part) -> Look {
     match (part.presence, part.health) {
         (Drawn::Absent, _) => Look::Absent,
         (Drawn::NotShown, _) | (_, Health::Unknown) => Look::Unknown,

@@ -6,7 +6,7 @@ use porthole_base::text;
 use crate::diagnose::recovery::{PastIncident, State};
 use crate::diagnose::result::finding::{Evidence, Finding};
 
-pub(crate) struct Section<'a> {
+pub struct Section<'a> {
     pub label: Text,
     pub sentences: &'a [Phrase],
     pub lines: Vec<&'a Evidence>,
@@ -15,7 +15,7 @@ pub(crate) struct Section<'a> {
 }
 
 /// The sections that have something to say. What is still missing comes first.
-pub(crate) fn sections<'a>(note: &'a Finding, past: &'a PastIncident) -> Vec<Section<'a>> {
+pub fn sections<'a>(note: &'a Finding, past: &'a PastIncident) -> Vec<Section<'a>> {
     let section = |label, sentences| Section { label, sentences, lines: Vec::new(), is_proof: false };
     let proof = if past.state == State::Resolved {
         text!("How we know that it is over", "判断故障已结束的依据")

@@ -16,11 +16,7 @@ const MAX_PROOFS: usize = 2;
 
 /// At most two lines that differ, each with its text. That is empty if only the note says something.
 /// The lines of `shown_edits` are left out, and so are those that `line_of` does not have yet.
-pub(crate) fn proofs<'a>(
-    answer: &ShortAnswer<'a>,
-    shown_edits: &[Edit],
-    line_of: &dyn Fn(Span) -> Option<String>,
-) -> Vec<(&'a Evidence, String)> {
+pub fn proofs<'a>(answer: &ShortAnswer<'a>, shown_edits: &[Edit], line_of: &dyn Fn(Span) -> Option<String>) -> Vec<(&'a Evidence, String)> {
     // A diff is shown only if all of it fits its lines.
     let has_diff = shown_edits.iter().all(|edit| line_of(edit.span).is_none_or(|line| edit.apply(&line).is_some()));
     let shown_edits = if has_diff { shown_edits } else { &[] };
@@ -65,7 +61,7 @@ fn repeats(line: &str, earlier: &str) -> bool {
     line == earlier || is_long && 3 * words(line).filter(|word| known.contains(word)).count() >= 2 * words(line).count()
 }
 
-pub(crate) fn is_table_header(text: &str) -> bool {
+pub fn is_table_header(text: &str) -> bool {
     text.starts_with("NAME ") || text.starts_with("NAMESPACE ")
 }
 

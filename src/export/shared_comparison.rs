@@ -30,14 +30,14 @@ pub fn shared_sides([first, second]: [(&Session, &Report); 2], contents: &Conten
 }
 
 /// All changes between two shared sides.
-pub(crate) fn changes([first, second]: &[Outgoing; 2], is_turned: bool, lang: Lang) -> Vec<Block> {
+pub fn changes([first, second]: &[Outgoing; 2], is_turned: bool, lang: Lang) -> Vec<Block> {
     let second = second.after(first);
     let comparison = compare(first.report(), second.report(), is_turned);
     let quote = |span: Span| if (span.source.0 as usize) < first.report().sources.len() { first } else { &second }.line_text(span).into();
     compose_comparison(&comparison, (text!("before", "之前").get(lang), text!("after", "之后").get(lang)), lang, &quote)
 }
 
-pub(crate) fn with_second_side(mut first: Payload, second: &Payload, is_turned: bool) -> Payload {
+pub fn with_second_side(mut first: Payload, second: &Payload, is_turned: bool) -> Payload {
     first.notes.extend([SECOND_SIDE, &second.link(), if is_turned { TURNED } else { "" }]);
     first
 }

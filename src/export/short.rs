@@ -17,7 +17,7 @@ use crate::export::next_step::{NextStep, is_bare_symptom};
 use crate::export::words;
 use crate::model::identity::WorkloadId;
 
-pub(crate) struct ShortAnswer<'a> {
+pub struct ShortAnswer<'a> {
     pub root: &'a Finding,
     /// The sentence that says why, and what else the input shows about the cause.
     pub facts: &'a Phrase,
@@ -25,11 +25,11 @@ pub(crate) struct ShortAnswer<'a> {
     pub impact: Option<Phrase>,
     /// The index of the effect that says the same.
     said_by_impact: Option<usize>,
-    pub risk: Option<&'a Phrase>,
+    pub(crate) risk: Option<&'a Phrase>,
     /// `None` while only a pod's symptom is known, and a command can show more.
     pub fix: Option<Cow<'a, Fix>>,
     /// Whether the fix has a command that makes the change. That is the next command, unless the cause is still in doubt.
-    pub has_change: bool,
+    pub(crate) has_change: bool,
     pub next: NextStep<'a>,
 }
 
@@ -39,7 +39,7 @@ impl<'a> ShortAnswer<'a> {
         self.has_change && matches!(self.next, NextStep::Run(step) if step.safe)
     }
 
-    pub(crate) fn new(diagnosis: &'a Diagnosis, incident: &'a Incident, next: NextStep<'a>) -> Option<Self> {
+    pub fn new(diagnosis: &'a Diagnosis, incident: &'a Incident, next: NextStep<'a>) -> Option<Self> {
         let root = diagnosis.findings.get(incident.root)?;
         let essentials = root.essentials();
         let fix = root.typed_fix();
@@ -63,7 +63,7 @@ impl<'a> ShortAnswer<'a> {
     }
 
     /// The finding that a step of the chain shows: the first that the impact does not already say.
-    pub(crate) fn finding_of<'d>(&self, diagnosis: &'d Diagnosis, step: &[Effect]) -> Option<&'d Finding> {
+    pub fn finding_of<'d>(&self, diagnosis: &'d Diagnosis, step: &[Effect]) -> Option<&'d Finding> {
         diagnosis.findings.get(step.iter().find(|effect| Some(effect.finding) != self.said_by_impact)?.finding)
     }
 
@@ -103,12 +103,12 @@ fn said_by(diagnosis: &Diagnosis, incident: &Incident, impact: &Phrase) -> Optio
 }
 
 /// Whether the text only suggests that a step of the chain follows from its cause.
-pub(crate) fn is_inferred(diagnosis: &Diagnosis, step: &[Effect]) -> bool {
+pub fn is_inferred(diagnosis: &Diagnosis, step: &[Effect]) -> bool {
     step.iter().filter_map(|effect| diagnosis.findings.get(effect.finding)?.evidence.marks.as_ref()).any(|marks| marks.is_inferred)
 }
 
 /// The words beside the title of an incident. A bare symptom names no cause in which one could have confidence.
-pub(crate) fn confidence_label(diagnosis: &Diagnosis, incident: &Incident) -> Text {
+pub fn confidence_label(diagnosis: &Diagnosis, incident: &Incident) -> Text {
     let root = diagnosis.findings.get(incident.root);
     let quotes_end_of_log = || root.is_some_and(|root| root.evidence.iter().any(|line| line.span.is_end_of_log()));
     match root.and_then(Finding::essentials) {

@@ -30,7 +30,7 @@ const ALSO: Text = text!("Other incident", "其他故障");
 const NEXT: Text = text!("Next", "下一步");
 
 /// Summarises the incident with this index, and names the others. Without incidents, gives the verdict.
-pub(crate) fn summary_text(report: &Report, incident: usize, lang: Lang, quote: Quote<'_>) -> String {
+pub fn summary_text(report: &Report, incident: usize, lang: Lang, quote: Quote<'_>) -> String {
     let diagnosis = &report.diagnosis;
     let (search, outputs) = (Search::new(&report.cluster, diagnosis), Outputs::new(&report.sources));
     let next = Case::new(diagnosis, &search, &outputs).next_step(diagnosis.incidents.get(incident));

@@ -1,15 +1,15 @@
 //! Paints a [`Scene`] as SVG, for the page and for files. All colours come from the style sheet, by class.
 
 mod band;
-pub mod card;
+pub(crate) mod card;
 mod cells;
 pub mod chip;
 pub mod decimal;
 pub mod edge;
 mod face;
-pub mod gauge;
-pub mod head;
-pub mod icon;
+pub(crate) mod gauge;
+pub(crate) mod head;
+pub(crate) mod icon;
 pub mod labels;
 mod names;
 mod overview;
@@ -18,7 +18,7 @@ pub mod parts;
 mod section;
 pub mod shapes;
 mod symbols;
-pub mod timeline;
+pub(crate) mod timeline;
 pub mod tree;
 
 use porthole_base::i18n::Lang;

@@ -25,7 +25,7 @@ pub const fn confidence(confidence: Confidence) -> Text {
 }
 
 /// The id of a severity in JSON.
-pub const fn severity_id(severity: Severity) -> &'static str {
+pub(crate) const fn severity_id(severity: Severity) -> &'static str {
     match severity {
         Severity::Critical => "critical",
         Severity::Warning => "warning",
@@ -34,7 +34,7 @@ pub const fn severity_id(severity: Severity) -> &'static str {
 }
 
 /// The id of a confidence in JSON.
-pub const fn confidence_id(confidence: Confidence) -> &'static str {
+pub(crate) const fn confidence_id(confidence: Confidence) -> &'static str {
     match confidence {
         Confidence::Certain => "certain",
         Confidence::Likely => "likely",
@@ -43,9 +43,9 @@ pub const fn confidence_id(confidence: Confidence) -> &'static str {
 }
 
 /// Heading: findings that follow from the cause.
-pub const EFFECTS: Text = text!("Effects", "由此引发");
+pub(crate) const EFFECTS: Text = text!("Effects", "由此引发");
 /// Before the reason for which an effect follows.
-pub const WHY: Text = text!("Because", "原因");
+pub(crate) const WHY: Text = text!("Because", "原因");
 /// Heading: pods, workloads and Services that an incident affects.
 pub const HIT: Text = text!("Impact", "影响范围");
 /// Heading: what a user can still rely on.
@@ -56,27 +56,27 @@ pub const AT_RISK: Text = text!("At risk", "风险");
 pub const ALTERNATIVES: Text = text!("Other possible causes", "其他可能的原因");
 /// Heading: commands to run.
 pub const NEXT: Text = text!("Run next", "下一步执行");
-pub(crate) const EARLIER: Text = text!("Earlier incidents", "先前的故障");
+pub const EARLIER: Text = text!("Earlier incidents", "先前的故障");
 /// Heading: the commands of a check that need not be run again.
-pub(crate) const ALREADY_CHECKED: Text = text!("Already checked", "已检查");
+pub const ALREADY_CHECKED: Text = text!("Already checked", "已检查");
 /// Heading: the commands that show whether a fix has worked.
-pub(crate) const CHECK_REPAIR: Text = text!("Check the repair", "确认修复结果");
+pub const CHECK_REPAIR: Text = text!("Check the repair", "确认修复结果");
 /// Heading: the commands beside the next step.
-pub(crate) const MORE_COMMANDS: Text = text!("More commands", "更多命令");
+pub const MORE_COMMANDS: Text = text!("More commands", "更多命令");
 /// Heading: the next step of a text that shows no fault.
-pub(crate) const IS_FAILING: Text = text!("Is an application failing?", "有应用出现故障吗？");
+pub const IS_FAILING: Text = text!("Is an application failing?", "有应用出现故障吗？");
 /// Takes the place of the next step.
-pub(crate) const EXHAUSTED: Text = text!(
+pub const EXHAUSTED: Text = text!(
     "No further command is likely to help. Porthole has checked the pods, logs, objects and nodes that could be read. kubectl cannot show \
      public DNS, external load balancers, firewalls, or errors that are not logged.",
     "再执行其他命令也难有帮助。Porthole 已检查能读取到的 Pod、日志、对象和节点。kubectl 看不到公网 DNS、外部负载均衡器、防火墙，以及没有写入日志的错误。"
 );
-pub(crate) const REPEAT_COMMAND: Text =
+pub const REPEAT_COMMAND: Text =
     text!("After the fix, run the failed command again, and add its output.", "修复后，请再次运行失败的命令，并添加其输出。");
 /// Heading: the fix.
 pub const FIX: Text = text!("What to do", "处理建议");
 /// Heading: incidents that are only named.
-pub const FURTHER: Text = text!("Other incidents", "其他故障");
+pub(crate) const FURTHER: Text = text!("Other incidents", "其他故障");
 /// Heading: findings that belong to no incident.
 pub const NOTES: Text = text!("Notes", "其他提示");
 /// Heading: findings about hardening.
@@ -86,49 +86,49 @@ pub const POSTURE_WHY: Text = text!("These are not faults. Harden these settings
 /// Heading: dismissed findings, with the reasons.
 pub const DISMISSED: Text = text!("Dismissed findings", "已忽略的问题");
 /// Heading: inputs and blocks.
-pub const READ: Text = text!("What was read", "已读取的内容");
+pub(crate) const READ: Text = text!("What was read", "已读取的内容");
 /// Heading: gaps.
 pub const NOT_JUDGED: Text = text!("Not covered by this input", "仅凭这些文本无法判断");
 /// Heading: errors that are over.
 pub(crate) const HISTORY: Text = text!("History: errors that are no longer active", "历史记录：不属于当前故障的报错");
 /// Heading: the decisions behind the order and the findings.
-pub(crate) const REASONING: Text = text!("How this verdict was reached", "得出此结论的过程");
+pub const REASONING: Text = text!("How this verdict was reached", "得出此结论的过程");
 /// Heading: errors that nothing explains.
 pub const UNEXPLAINED: Text = text!("Reported in the text, cause unknown", "文本中报告的问题，原因未知");
 /// Shown when no input was recognised.
-pub const NOT_KUBECTL: Text = text!(
+pub(crate) const NOT_KUBECTL: Text = text!(
     "No kubectl output found. Run these commands and paste their full output:",
     "没有找到 kubectl 的输出。请执行以下命令，并粘贴完整输出："
 );
 /// Shown below [`IS_FAILING`] for a complaint in plain words, above [`LIST_PODS`].
-pub(crate) const BEGIN_WITH_PODS: Text = text!(
+pub const BEGIN_WITH_PODS: Text = text!(
     "Run this command and paste its output. Porthole then asks for the logs and objects of the failing application.",
     "请执行以下命令并粘贴输出。随后 Porthole 会请你提供故障应用的日志和对象。"
 );
-pub(crate) const LIST_PODS: &str = "kubectl get pods -A -o wide";
+pub const LIST_PODS: &str = "kubectl get pods -A -o wide";
 /// Shown for an empty input.
-pub const EMPTY: Text = text!("empty", "空");
+pub(crate) const EMPTY: Text = text!("empty", "空");
 /// Marks a command that modifies the cluster.
 pub const CHANGES: Text = text!("makes changes", "会做出更改");
 
 /// Heading: what differs between outputs of one object.
-pub const CHANGED: Text = text!("Changes between the outputs", "两次输出之间的变化");
+pub(crate) const CHANGED: Text = text!("Changes between the outputs", "两次输出之间的变化");
 /// The older value.
-pub const BEFORE: Text = text!("before", "之前");
+pub(crate) const BEFORE: Text = text!("before", "之前");
 /// The newer value.
-pub const AFTER: Text = text!("after", "之后");
+pub(crate) const AFTER: Text = text!("after", "之后");
 
 /// Heading: how the incidents of two texts compare.
-pub const STORY: Text = text!("Incidents", "各故障的变化");
+pub(crate) const STORY: Text = text!("Incidents", "各故障的变化");
 /// Heading: objects that differ.
-pub const DIFFERENCES: Text = text!("What changed", "有哪些变化");
+pub(crate) const DIFFERENCES: Text = text!("What changed", "有哪些变化");
 /// Heading: what cannot be compared.
-pub const ONE_SIDED: Text = text!("Present in only one input", "仅其中一份文本显示的内容");
+pub(crate) const ONE_SIDED: Text = text!("Present in only one input", "仅其中一份文本显示的内容");
 /// Shown when the inputs are from different clusters.
-pub const NOT_COMPARED: Text = text!("These were not compared.", "因此没有比较它们。");
+pub(crate) const NOT_COMPARED: Text = text!("These were not compared.", "因此没有比较它们。");
 
 /// Before the first of several clusters.
-pub fn clusters(count: usize) -> Phrase {
+pub(crate) fn clusters(count: usize) -> Phrase {
     phrase!("The input contains {count} clusters, each diagnosed separately.", "这些文本来自 {count} 个集群，已分别诊断。", count = count)
 }
 
@@ -142,7 +142,7 @@ pub(super) fn kustomizations(count: usize) -> Phrase {
 }
 
 /// What was checked; empty if there was nothing to check.
-pub(crate) fn checked(what: &Phrase) -> Phrase {
+pub fn checked(what: &Phrase) -> Phrase {
     if *what == Phrase::default() {
         return Phrase::default();
     }
@@ -150,7 +150,7 @@ pub(crate) fn checked(what: &Phrase) -> Phrase {
 }
 
 /// `None` if no finding was dismissed.
-pub(crate) fn dismissed_count(n: usize) -> Option<Phrase> {
+pub fn dismissed_count(n: usize) -> Option<Phrase> {
     (n > 0).then(|| phrase!("{n} ‹finding was|findings were› dismissed.", "已忽略 {n} 个问题。", n = n))
 }
 

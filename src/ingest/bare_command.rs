@@ -8,7 +8,7 @@ use crate::ingest::command::{find_tool, is_tool_command};
 pub(super) const MARKS: [char; 8] = ['#', '*', '_', '`', ' ', ':', '：', '-'];
 
 /// The command on a line written by hand above its output: as a heading, in bold, as code, or at the end of a sentence.
-pub fn find_bare_command(line: &str) -> Option<&str> {
+pub(crate) fn find_bare_command(line: &str) -> Option<&str> {
     // `<details><summary>kubectl get pods</summary>`
     if line.starts_with('<')
         && let Some((_, title)) = line.split_once("<summary>")

@@ -15,7 +15,7 @@ pub(crate) fn indent(line: &str) -> usize {
 }
 
 /// The cleaned line; `None` if nothing has to change, which is the common case.
-pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
+pub(crate) fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
     // The terminal's echo of Ctrl-C.
     let inner = frame.strip(line);
     let inner = if inner.starts_with('^') { inner.trim_start_matches("^C") } else { inner };

@@ -1,9 +1,9 @@
 //! Finds commands in a text. `base::command_line` parses them.
 
 use porthole_base::command_line::clients::begins_with_client;
-pub use porthole_base::command_line::clients::{is_tool, is_wrapper, program};
+pub(crate) use porthole_base::command_line::clients::{is_tool, is_wrapper, program};
 use porthole_base::command_line::main_command;
-pub use porthole_base::command_line::options::takes_value;
+pub(crate) use porthole_base::command_line::options::takes_value;
 use porthole_base::shell;
 use porthole_base::span::Span;
 
@@ -30,7 +30,7 @@ fn is_tool_and_verb(typed: &str) -> bool {
 }
 
 /// The position of a tool followed by one of its verbs, after other words.
-pub fn find_tool(typed: &str) -> Option<usize> {
+pub(crate) fn find_tool(typed: &str) -> Option<usize> {
     typed.match_indices(' ').map(|(at, _)| at + 1).find(|at| typed.get(*at..).is_some_and(is_tool_command))
 }
 
@@ -38,30 +38,30 @@ pub fn find_tool(typed: &str) -> Option<usize> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
     /// As typed, without the prompt.
-    pub text: String,
+    pub(crate) text: String,
     /// Words up to the first pipe or redirection, quotes removed.
-    pub words: Vec<String>,
+    pub(crate) words: Vec<String>,
     /// The commands it was piped through, as typed.
-    pub pipes: Vec<String>,
+    pub(crate) pipes: Vec<String>,
     /// Its line.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 impl Command {
     /// Parses what was typed.
-    pub fn parse(typed: &str, span: Span) -> Self {
+    pub(crate) fn parse(typed: &str, span: Span) -> Self {
         let (words, pipes) = shell::pipeline(main_command(typed));
         Self { text: typed.trim().to_owned(), words, pipes, span }
     }
 }
 
 /// The commands of a line: `date; kubectl get pods`, `cd x && kubectl get pods`.
-pub fn simple(typed: &str) -> Vec<&str> {
+pub(crate) fn simple(typed: &str) -> Vec<&str> {
     shell::commands(typed)
 }
 
 /// Splits at `separator` outside of quotes.
-pub fn split_outside_quotes(text: &str, separator: char) -> Vec<&str> {
+pub(crate) fn split_outside_quotes(text: &str, separator: char) -> Vec<&str> {
     shell::split(text, separator)
 }
 

@@ -121,7 +121,7 @@ pub struct Decoder {
     /// Whether the last byte outside UTF-16 was in the middle of a line.
     in_line: bool,
     /// How many bytes were invalid, or were read as Windows-1252 for lack of a better encoding.
-    pub lost: u64,
+    pub(crate) lost: u64,
 }
 
 impl Decoder {

@@ -38,11 +38,11 @@ const DIFF_PREFIX: &str = "±";
 
 /// The characters before each line, with every number replaced by a single `0`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LinePrefix(String);
+pub(crate) struct LinePrefix(String);
 
 impl LinePrefix {
     /// Detects the prefix of a text from its lines; blank ones are ignored.
-    pub fn detect(text: &str, lines: &[&str]) -> Option<Self> {
+    pub(crate) fn detect(text: &str, lines: &[&str]) -> Option<Self> {
         static FINDERS: LazyLock<[Finder<'_>; BEGINNINGS.len()]> = LazyLock::new(|| BEGINNINGS.map(Finder::new));
         let differing = |line: &str| line.starts_with(['+', '-', ' ', '@']);
         if lines.len() > 2 && lines.iter().any(|line| line.starts_with('+')) && percentage(lines, differing) > 94 {
@@ -80,7 +80,7 @@ impl LinePrefix {
     }
 
     /// The line without the prefix; `None` if it does not have it.
-    pub fn strip<'l>(&self, line: &'l str) -> Option<&'l str> {
+    pub(crate) fn strip<'l>(&self, line: &'l str) -> Option<&'l str> {
         if self.0 == DIFF_PREFIX {
             return Some(line.strip_prefix(['+', ' ']).filter(|it| !it.starts_with("++ ")).unwrap_or_default());
         }

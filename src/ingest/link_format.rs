@@ -8,7 +8,7 @@
 pub mod flaw;
 pub mod letters;
 pub mod named;
-pub(crate) mod saved_page;
+pub mod saved_page;
 pub mod wrapped;
 
 mod keyed;
@@ -41,7 +41,7 @@ pub struct Payload {
 
 impl Payload {
     /// Encodes the payload as length, checksum and deflated body.
-    pub fn pack(&self) -> Vec<u8> {
+    pub(crate) fn pack(&self) -> Vec<u8> {
         self.pack_up_to(usize::MAX)
     }
 

@@ -4,7 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 
 /// What a file is and what to do instead, if it is an image, an archive or a document.
-pub fn magic(bytes: &[u8]) -> Option<Phrase> {
+pub(crate) fn magic(bytes: &[u8]) -> Option<Phrase> {
     let starts = |sign: &[u8]| bytes.starts_with(sign);
     let image = [(&b"\x89PNG\r\n"[..], "PNG"), (b"\xFF\xD8\xFF", "JPEG"), (b"GIF8", "GIF"), (b"BM", "BMP")];
     if let Some((_, kind)) = image.iter().find(|(sign, _)| starts(sign) && bytes.contains(&0)) {

@@ -34,7 +34,7 @@ pub struct Source {
 
 /// Records where lines begin while a text is being read.
 #[derive(Clone, Debug, Default)]
-pub struct LineIndex {
+pub(crate) struct LineIndex {
     starts: Vec<u32>,
     lines: u32,
     length: usize,
@@ -47,7 +47,7 @@ const BLOCK: usize = 256;
 
 impl LineIndex {
     /// Processes more text.
-    pub fn push(&mut self, text: &str) {
+    pub(crate) fn push(&mut self, text: &str) {
         for block in text.as_bytes().chunks(BLOCK) {
             let ended = matches!(block, [.., b'\n']);
             // A line end starts another line only if text follows.
@@ -76,7 +76,7 @@ impl LineIndex {
     }
 
     /// Stores the result in a source.
-    pub fn into_source(self, source: &mut Source) {
+    pub(crate) fn into_source(self, source: &mut Source) {
         source.lines = self.lines;
         source.index = self.starts;
         source.digest = self.digest.finish(u64::from(self.lines));

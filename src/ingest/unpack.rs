@@ -68,7 +68,7 @@ pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, gb18030: Option<M
 }
 
 /// Whether an input is a file, a page or a link that Porthole has shared.
-pub(crate) fn is_shared_file(origin: &dyn Origin) -> bool {
+pub fn is_shared_file(origin: &dyn Origin) -> bool {
     let mut head = [0; stream::HEAD];
     let count = origin.read_at(0, &mut head).unwrap_or_default();
     let head = head.get(..count).unwrap_or_default();

@@ -10,7 +10,7 @@ use crate::ingest::line_prefix::LinePrefix;
 /// The additions common to all lines of a source.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is something else that a viewer does to the lines")]
-pub struct ViewerPrefix {
+pub(crate) struct ViewerPrefix {
     numbered: bool,
     /// Whether a single space follows each number, so that further spaces are indentation.
     is_tight: bool,
@@ -32,7 +32,7 @@ const SAMPLE: usize = 200;
 
 impl ViewerPrefix {
     /// Detects the additions from the first lines of a text.
-    pub fn detect(text: &str) -> Self {
+    pub(crate) fn detect(text: &str) -> Self {
         let mut before: Option<u64> = None;
         let (mut counted, mut all, mut quoted) = (0, 0, false);
         let lines: Vec<&str> = scan::lines(text).filter(|line| !line.trim_end().is_empty()).collect();
@@ -71,7 +71,7 @@ impl ViewerPrefix {
     }
 
     /// A row of cells separated by commas or tags, converted to Markdown; `None` if the line is not one.
-    pub fn row(&self, line: &str) -> Option<String> {
+    pub(crate) fn row(&self, line: &str) -> Option<String> {
         if self.rows && line.contains('<') {
             return html::untagged(line);
         }
@@ -82,12 +82,12 @@ impl ViewerPrefix {
     }
 
     /// Whether there may be such rows.
-    pub fn has_rows(&self) -> bool {
+    pub(crate) fn has_rows(&self) -> bool {
         self.rows || self.separated.is_some()
     }
 
     /// The line without the additions.
-    pub fn strip<'l>(&self, line: &'l str) -> &'l str {
+    pub(crate) fn strip<'l>(&self, line: &'l str) -> &'l str {
         if !self.numbered {
             return self.margin.as_ref().and_then(|margin| margin.strip(line)).unwrap_or(line);
         }
@@ -128,7 +128,7 @@ fn cells(line: &str, sign: char) -> Vec<String> {
 }
 
 /// The line with tabs expanded to spaces.
-pub fn expanded(line: &str) -> String {
+pub(crate) fn expanded(line: &str) -> String {
     let mut out = String::new();
     let mut at = 0;
     for c in line.chars() {

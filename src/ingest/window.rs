@@ -18,7 +18,7 @@ use crate::ingest::repair::{FILLER, repair};
 use crate::ingest::sources::{LineIndex, Source, offset};
 use crate::ingest::viewer_prefix::ViewerPrefix;
 use crate::ingest::white_space::WhiteSpace;
-pub use crate::ingest::window::lookahead::Lookahead;
+pub(crate) use crate::ingest::window::lookahead::Lookahead;
 use crate::ingest::window::lookahead::Queued;
 
 /// Minimum number of lines ahead, unless the text ends before: enough to recognise a wrapped table.
@@ -158,7 +158,7 @@ impl<'a> Window<'a> {
     }
 
     /// The raw text ahead, from the first line on, with that line's number. Lines are split again afterwards.
-    pub fn raw(&mut self) -> (&str, Span) {
+    pub(crate) fn raw(&mut self) -> (&str, Span) {
         if let Some(first) = self.lines.get(self.head) {
             self.split = first.start - self.base;
             self.next_line = first.number;
@@ -183,12 +183,12 @@ impl<'a> Window<'a> {
     }
 
     /// Whether the raw text ahead begins at the start of a line.
-    pub fn at_line_start(&self) -> bool {
+    pub(crate) fn at_line_start(&self) -> bool {
         self.split == 0 || self.raw.as_bytes().get(self.split - 1) == Some(&b'\n')
     }
 
     /// Reads more; returns whether there was any.
-    pub fn read_more(&mut self) -> bool {
+    pub(crate) fn read_more(&mut self) -> bool {
         if self.ended || self.base + self.raw.len() >= MAX_TEXT_LEN {
             return false;
         }
@@ -248,7 +248,7 @@ impl<'a> Window<'a> {
     }
 
     /// Drops raw text that was read.
-    pub fn skip(&mut self, bytes: usize, lines: usize) {
+    pub(crate) fn skip(&mut self, bytes: usize, lines: usize) {
         self.split += bytes;
         self.next_line += offset(lines);
     }

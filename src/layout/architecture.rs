@@ -1,5 +1,5 @@
 //! The parts of the node level that are no objects: kubectl, the endpoint, the quorum, and the purposes of the lines between them.
 
-pub mod gather;
-pub mod plan;
-pub mod talks;
+pub(crate) mod gather;
+pub(crate) mod plan;
+pub(crate) mod talks;

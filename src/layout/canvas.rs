@@ -6,7 +6,7 @@ use crate::layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Sha
 use crate::model::part::{PartId, Section};
 
 /// Margin around everything, in which the outermost edges run.
-pub const MARGIN: f32 = 36.0;
+pub(crate) const MARGIN: f32 = 36.0;
 
 /// The parts and edges drawn so far.
 #[derive(Default)]
@@ -16,7 +16,7 @@ pub struct Canvas {
 }
 
 impl Canvas {
-    pub(crate) fn of_parts(parts: Vec<Part>) -> Self {
+    pub fn of_parts(parts: Vec<Part>) -> Self {
         Self { parts, edges: Vec::new() }
     }
 
@@ -39,7 +39,7 @@ impl Canvas {
     }
 
     /// Adds a title with room for cards below it.
-    pub fn section(&mut self, parent: usize, rect: Rect, of: &str, section: Section, remark: Option<Caption>) -> usize {
+    pub(crate) fn section(&mut self, parent: usize, rect: Rect, of: &str, section: Section, remark: Option<Caption>) -> usize {
         let id = PartId::Section { of: of.to_owned(), section };
         let captions = std::iter::once(Caption::Section(section)).chain(remark).collect();
         self.add(Some(parent), rect, Shape::Section, &Card { health: Health::Ok, presence: Drawn::Seen, ..Card::new(id, captions) })
@@ -69,12 +69,12 @@ impl Canvas {
     }
 
     /// A part by its index.
-    pub fn part(&self, index: usize) -> Option<&Part> {
+    pub(crate) fn part(&self, index: usize) -> Option<&Part> {
         self.parts.get(index)
     }
 
     /// Moves the lower edge of a part to `bottom`.
-    pub fn stretch(&mut self, index: usize, bottom: f32) {
+    pub(crate) fn stretch(&mut self, index: usize, bottom: f32) {
         if let Some(part) = self.parts.get_mut(index) {
             part.rect.h = bottom - part.rect.y;
         }
@@ -99,12 +99,12 @@ impl Canvas {
     }
 
     /// The right edge of everything.
-    pub fn right(&self) -> f32 {
+    pub(crate) fn right(&self) -> f32 {
         self.parts.iter().map(|it| it.rect.right()).fold(0.0, f32::max)
     }
 
     /// The lower edge of everything.
-    pub fn bottom(&self) -> f32 {
+    pub(crate) fn bottom(&self) -> f32 {
         self.parts.iter().map(|it| it.rect.bottom()).fold(0.0, f32::max)
     }
 

@@ -7,8 +7,8 @@ use crate::model::part::PartId;
 /// A part with its captions.
 #[derive(Clone, Debug)]
 pub struct Card {
-    pub id: PartId,
-    pub captions: Vec<Caption>,
+    pub(crate) id: PartId,
+    pub(crate) captions: Vec<Caption>,
     pub health: Health,
     pub presence: Drawn,
     pub objects: Vec<ObjectRef>,

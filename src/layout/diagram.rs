@@ -5,11 +5,11 @@
 //! `application`. All draw the cards of `card`, most of which are in one inventory. `opening` chooses the level if the request does not.
 
 mod application;
-pub(crate) mod arrivals;
+pub mod arrivals;
 mod backends;
 mod card;
-pub(crate) mod chips;
-pub(crate) mod connections;
+pub mod chips;
+pub mod connections;
 mod control;
 mod fit;
 mod focus;
@@ -17,12 +17,12 @@ mod generic;
 mod ghost;
 mod hosts;
 mod incident_lines;
-pub(crate) mod journey;
-pub(crate) mod level;
+pub mod journey;
+pub mod level;
 pub(crate) mod machines;
 mod map;
 mod next_output;
-pub(crate) mod node_groups;
+pub mod node_groups;
 pub(crate) mod on_nodes;
 mod opening;
 mod overview;
@@ -85,7 +85,7 @@ pub struct DiagramRequest {
 
 impl DiagramRequest {
     /// The same request, if the objects have other names.
-    pub(crate) fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
+    pub fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
         Self {
             objects: self.objects.iter().map(|id| id.renamed(rename)).collect(),
             parts: self.parts.iter().map(|part| part.renamed(rename)).collect(),
@@ -103,7 +103,7 @@ pub fn close_chip() -> PartId {
 }
 
 /// Among the opened chips of a request, it folds everything without a fault.
-pub(crate) fn faults_only() -> PartId {
+pub fn faults_only() -> PartId {
     healthy_fold("")
 }
 
@@ -112,7 +112,7 @@ fn healthy_fold(area: &str) -> PartId {
     group("healthy", area)
 }
 
-pub(crate) fn is_healthy_fold(chip: &PartId) -> bool {
+pub fn is_healthy_fold(chip: &PartId) -> bool {
     matches!(chip, PartId::Group { by, .. } if by == "healthy")
 }
 
@@ -122,12 +122,12 @@ fn only_map() -> PartId {
 }
 
 /// Draws the nodes and their components without a height limit. For `Traffic` and `Workloads`, and without nodes, it draws the applications.
-pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
+pub(crate) fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     draw(report, &detailed_request(report, request))
 }
 
 /// The request that [`layout`] draws.
-pub(crate) fn detailed_request(report: &Report, request: &LayoutRequest) -> DiagramRequest {
+pub fn detailed_request(report: &Report, request: &LayoutRequest) -> DiagramRequest {
     let opened = match request.picture {
         Picture::Nodes => vec![Level::Nodes.chip(), machines::all_nodes(), node_groups::chip(request.grouping)],
         Picture::Architecture if request.namespace().is_none() && opening::has_nodes(&report.cluster) => vec![Level::Nodes.chip()],
@@ -137,7 +137,7 @@ pub(crate) fn detailed_request(report: &Report, request: &LayoutRequest) -> Diag
 }
 
 /// The picture for a file. The architecture is drawn at the level on which the page opens.
-pub(crate) fn for_file(report: &Report, request: &LayoutRequest) -> Scene {
+pub fn for_file(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
         Picture::Architecture => draw(report, &diagram_request(request)),
         _ => crate::layout::layout(report, request),
@@ -145,7 +145,7 @@ pub(crate) fn for_file(report: &Report, request: &LayoutRequest) -> Scene {
 }
 
 /// The request for a diagram without a height limit.
-pub(crate) fn diagram_request(request: &LayoutRequest) -> DiagramRequest {
+pub fn diagram_request(request: &LayoutRequest) -> DiagramRequest {
     let (width, namespace) = (if request.narrow { PHONE_WIDTH } else { DEFAULT_WIDTH }, request.namespace().map(str::to_owned));
     let parts = if matches!(request.picture, Picture::Architecture | Picture::Nodes) { Vec::new() } else { vec![only_map()] };
     DiagramRequest { width, incident: Some(0), namespace, parts, ..DiagramRequest::default() }
@@ -158,7 +158,7 @@ pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
 
 /// What the diagrams of one report have in common.
 #[derive(Default)]
-pub(crate) struct DiagramCache {
+pub struct DiagramCache {
     states: StateCache,
     survey: Option<Survey>,
     /// The cards and arrows for the last focus, with the part of the request that they depend on. All levels share them.
@@ -191,7 +191,7 @@ impl Survey {
 }
 
 /// Like [`draw`], but reuses what earlier calls have computed.
-pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut DiagramCache) -> Scene {
+pub fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut DiagramCache) -> Scene {
     let height = if request.height == 0 { f32::INFINITY } else { request.height as f32 };
     let room = Size { w: request.width.max(MIN_WIDTH) as f32, h: height };
     let report = &Ranked::with_states(report, cache.states.clone());

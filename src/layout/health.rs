@@ -20,7 +20,7 @@ use crate::report::excerpt::is_excerpt;
 
 /// A report with its findings indexed by object, because pictures look up every pod.
 #[derive(Debug)]
-pub struct Ranked<'a> {
+pub(crate) struct Ranked<'a> {
     report: &'a Report,
     findings: ByObject<'a>,
     /// Filled on first use; `None` if only a few pods are looked up.
@@ -34,7 +34,7 @@ pub(crate) struct StateCache(Arc<OnceLock<PodStates>>);
 
 impl<'a> Ranked<'a> {
     /// Indexes the findings.
-    pub fn new(report: &'a Report) -> Self {
+    pub(crate) fn new(report: &'a Report) -> Self {
         Self::with_states(report, StateCache::default())
     }
 
@@ -43,12 +43,12 @@ impl<'a> Ranked<'a> {
     }
 
     /// Indexes only findings about `wanted` objects. The others then have none.
-    pub fn among(report: &'a Report, wanted: &dyn Fn(&ObjectRef) -> bool) -> Self {
+    pub(crate) fn among(report: &'a Report, wanted: &dyn Fn(&ObjectRef) -> bool) -> Self {
         Self { report, findings: report.diagnosis.by_object_of(wanted), states: None, is_excerpt: is_excerpt(&report.sources) }
     }
 
     /// The findings about an object.
-    pub fn findings_about(&self, object: &ObjectRef) -> impl Iterator<Item = &'a Finding> {
+    pub(crate) fn findings_about(&self, object: &ObjectRef) -> impl Iterator<Item = &'a Finding> {
         self.findings.findings_about(object)
     }
 
@@ -98,7 +98,7 @@ impl std::ops::Deref for Ranked<'_> {
 
 /// The health of a pod: from findings, else from its STATUS and READY.
 /// A running pod with all containers ready is never drawn as broken, even if it is part of an incident.
-pub fn pod_health(report: &Ranked<'_>, pod: &Pod) -> Health {
+pub(crate) fn pod_health(report: &Ranked<'_>, pod: &Pod) -> Health {
     report.state(pod).health
 }
 
@@ -187,7 +187,7 @@ pub(crate) fn pods_ready(report: &Ranked<'_>, pods: &[&Pod]) -> Caption {
 }
 
 /// The health of a node itself, without its pods.
-pub fn node_health(report: &Ranked<'_>, node: &Node) -> Health {
+pub(crate) fn node_health(report: &Ranked<'_>, node: &Node) -> Health {
     let cordoned = node.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"));
     let own = match node.is_ready() {
         Some(false) => Health::Broken,
@@ -204,7 +204,7 @@ pub fn node_health(report: &Ranked<'_>, node: &Node) -> Health {
 }
 
 /// The health of any other object: the state shown in lists, and findings about the object itself.
-pub fn object_health(report: &Ranked<'_>, id: &ObjectRef, own: Health) -> Health {
+pub(crate) fn object_health(report: &Ranked<'_>, id: &ObjectRef, own: Health) -> Health {
     let found = report.findings.findings_about(id).filter(|it| it.subject == *id).map(|it| it.severity).max();
     own.max(match found {
         Some(Severity::Critical) => Health::Broken,

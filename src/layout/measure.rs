@@ -16,11 +16,11 @@ pub const SIGN_CHARS: usize = 64;
 /// Font size of a card's details.
 pub const DETAIL: f32 = 11.5;
 /// Height of a card with one line.
-pub(crate) const ONE_LINE_CARD: f32 = 36.0;
+pub const ONE_LINE_CARD: f32 = 36.0;
 /// Factor for the width of bold titles.
 pub const HEAVY: f32 = 1.13;
 /// The width of a title's em, at a font size of 13.
-pub(crate) const BOLD: f32 = 13.0 * HEAVY;
+pub const BOLD: f32 = 13.0 * HEAVY;
 
 /// Width of a proportional text in units of its font size.
 pub fn ems(text: &str) -> f32 {
@@ -41,7 +41,7 @@ fn letter(c: char) -> f32 {
 }
 
 /// Width of a monospaced text in units of its font size.
-pub fn mono_ems(text: &str) -> f32 {
+pub(crate) fn mono_ems(text: &str) -> f32 {
     text.chars().map(|c| if (c as u32) < 0x2E80 { 0.61 } else { 1.03 }).sum()
 }
 

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 /// Compares two names part by part: digits as numbers, everything else as text.
-pub fn compare_names(a: &str, b: &str) -> Ordering {
+pub(crate) fn compare_names(a: &str, b: &str) -> Ordering {
     runs(a).cmp(runs(b)).then_with(|| a.cmp(b))
 }
 

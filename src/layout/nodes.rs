@@ -1,3 +1,3 @@
 //! The capacity of a node.
 
-pub mod capacity;
+pub(crate) mod capacity;

@@ -9,17 +9,17 @@ use crate::model::pod::Pod;
 use crate::report::Report;
 
 /// An object, if the text shows it.
-pub fn find_object<'a>(report: &'a Report, kind: Kind, namespace: Option<&str>, name: &str) -> Option<&'a Other> {
+pub(crate) fn find_object<'a>(report: &'a Report, kind: Kind, namespace: Option<&str>, name: &str) -> Option<&'a Other> {
     report.cluster.others.get(&object_ref(kind, namespace, name))
 }
 
 /// The identity of an object.
-pub fn object_ref(kind: Kind, namespace: Option<&str>, name: &str) -> ObjectRef {
+pub(crate) fn object_ref(kind: Kind, namespace: Option<&str>, name: &str) -> ObjectRef {
     ObjectRef { kind, namespace: namespace.map(str::to_owned), name: name.to_owned() }
 }
 
 /// The health for this many ready of the wanted pods.
-pub const fn ready_health(ready: u32, wanted: u32) -> Health {
+pub(crate) const fn ready_health(ready: u32, wanted: u32) -> Health {
     match (ready, wanted) {
         (ready, wanted) if ready >= wanted => Health::Ok,
         (0, _) => Health::Broken,
@@ -28,18 +28,18 @@ pub const fn ready_health(ready: u32, wanted: u32) -> Health {
 }
 
 /// The object that controls it, from a description or an API object.
-pub fn controller_of(it: &Other) -> Option<(Kind, &str)> {
+pub(crate) fn controller_of(it: &Other) -> Option<(Kind, &str)> {
     it.owner()
 }
 
 /// The image of a pod's first regular container, without registry and digest.
-pub fn pod_image(pod: &Pod) -> Option<&str> {
+pub(crate) fn pod_image(pod: &Pod) -> Option<&str> {
     let container = pod.containers.iter().find(|it| !it.init && !it.sidecar)?;
     Some(short(&container.image.as_ref()?.value))
 }
 
 /// Like [`pod_image`], for an object with a pod template or a row of `-o wide`.
-pub fn template_image(it: &Other) -> Option<&str> {
+pub(crate) fn template_image(it: &Other) -> Option<&str> {
     let value = &it.at("spec.template.spec.containers.0.image")?.value;
     Some(short(value.split(',').next().unwrap_or(value)))
 }

@@ -18,16 +18,16 @@ pub struct LayoutRequest {
 }
 
 /// The group in [`LayoutRequest::toggled`] that names the only namespace to draw. Storing it there makes it part of the page's URL.
-pub(crate) const ONLY: &str = "only";
+pub const ONLY: &str = "only";
 
 impl LayoutRequest {
     /// The only namespace to draw, if the user has chosen one.
-    pub fn namespace(&self) -> Option<&str> {
+    pub(crate) fn namespace(&self) -> Option<&str> {
         only_namespace(&self.toggled)
     }
 }
 
-pub(crate) fn only_namespace(toggled: &[PartId]) -> Option<&str> {
+pub fn only_namespace(toggled: &[PartId]) -> Option<&str> {
     toggled.iter().find_map(|it| match it {
         PartId::Group { by, name } if by == ONLY => Some(name.as_str()),
         _ => None,

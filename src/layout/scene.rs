@@ -1,15 +1,15 @@
 //! The result of layout: parts and edges in a plane. No colours, no DOM.
 
 mod caption;
-pub(crate) mod face;
+pub mod face;
 mod setting;
 
 use porthole_base::kind::Kind;
 use serde::{Deserialize, Serialize};
 
 pub use self::caption::{Caption, Fineness};
-pub(crate) use self::face::{Face, Format, Head, Symbol};
-pub(crate) use self::setting::{Figure, Setting};
+pub use self::face::{Face, Format, Head, Symbol};
+pub use self::setting::{Figure, Setting};
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
@@ -62,7 +62,7 @@ pub struct Part {
 
 impl Part {
     /// The id of the component or add-on that it draws.
-    pub(crate) fn product(&self) -> Option<&str> {
+    pub fn product(&self) -> Option<&str> {
         match (&self.id, self.captions.first()) {
             (PartId::Product(id) | PartId::Component { product: id, .. }, _) | (_, Some(Caption::Product(id))) => Some(id),
             _ => None,
@@ -70,7 +70,7 @@ impl Part {
     }
 
     /// The id of the record that explains it.
-    pub(crate) fn component(&self) -> Option<&str> {
+    pub fn component(&self) -> Option<&str> {
         let labelled = self.captions.iter().find_map(|caption| if let Caption::Component(id) = caption { Some(id.as_str()) } else { None });
         labelled.or(self.product())
     }
@@ -80,22 +80,22 @@ impl Part {
         self.product().and(self.component())
     }
 
-    pub(crate) fn reason(&self) -> Option<&Caption> {
+    pub fn reason(&self) -> Option<&Caption> {
         self.captions.iter().find(|caption| matches!(caption, Caption::Reason(_)))
     }
 
     /// Whether a click unfolds or folds it.
-    pub(crate) fn is_fold(&self) -> bool {
+    pub fn is_fold(&self) -> bool {
         matches!(self.captions.last(), Some(Caption::Fold(_)))
     }
 
     /// Whether it is a namespace on the cluster level.
-    pub(crate) fn is_tile(&self) -> bool {
+    pub fn is_tile(&self) -> bool {
         self.shape == Shape::Band && self.parent.is_some() && matches!(&self.id, PartId::Group { by, .. } if by == "namespace")
     }
 
     /// Whether it is that object's own part, and does not merely list it.
-    pub(crate) fn is(&self, object: &ObjectRef) -> bool {
+    pub fn is(&self, object: &ObjectRef) -> bool {
         match &self.id {
             PartId::Pod(id) => id == object,
             PartId::Node(name) => object.kind == Kind::Node && *name == object.name,
@@ -119,7 +119,7 @@ pub struct Cells {
 
 impl Cells {
     /// Size of a square relative to the distance.
-    pub const FILL: f32 = 0.8;
+    pub(crate) const FILL: f32 = 0.8;
 
     /// The rectangle of a square.
     pub fn rect(&self, index: usize) -> Rect {
@@ -228,12 +228,12 @@ pub struct Edge {
 
 impl Edge {
     /// Whether it is an arrow of the application map. Those are neutral unless they fail, because a reference does not show that it works.
-    pub(crate) fn is_reference(&self) -> bool {
+    pub fn is_reference(&self) -> bool {
         matches!(self.purpose, Some(Caption::Reference { .. }))
     }
 
     /// What to select in order to see its proof.
-    pub(crate) fn proof(&self) -> Option<&PartId> {
+    pub fn proof(&self) -> Option<&PartId> {
         if let Some(Caption::Reference { proof, .. }) = &self.purpose { proof.as_deref() } else { None }
     }
 }

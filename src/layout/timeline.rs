@@ -5,7 +5,7 @@ mod axis;
 mod lanes;
 mod marks;
 mod signs;
-pub(crate) mod strip;
+pub mod strip;
 
 use porthole_base::time::Stamp;
 
@@ -22,7 +22,7 @@ use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Room for the names.
-pub(crate) const NAMES: f32 = 262.0;
+pub const NAMES: f32 = 262.0;
 /// Distance between the axis and the lanes.
 const PAD: f32 = 42.0;
 /// The left end of the axis.
@@ -37,7 +37,7 @@ const LINE: f32 = 20.0;
 const GAP: f32 = 4.0;
 
 /// Draws the timeline; empty if the text has no times.
-pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
+pub(crate) fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let (lanes, more) = lanes::lanes(report, request);
     if lanes.is_empty() {
         return Scene::default();

@@ -1,5 +1,5 @@
 //! What the map needs to know about Services and routes, from any output format.
 
-pub mod behind;
-pub mod ports;
-pub mod routes;
+pub(crate) mod behind;
+pub(crate) mod ports;
+pub(crate) mod routes;

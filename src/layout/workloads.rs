@@ -1,5 +1,5 @@
 //! The workloads of a cluster, each with its pods.
 
 mod alike;
-pub mod gather;
-pub mod owner;
+pub(crate) mod gather;
+pub(crate) mod owner;

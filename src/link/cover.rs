@@ -42,7 +42,7 @@ pub struct CoverDraft {
 pub struct Cover {
     pub note: String,
     /// The rule and the subject of its cause, because an index would not survive an excerpt or a later release.
-    pub incident: Option<(String, String)>,
+    pub(crate) incident: Option<(String, String)>,
     pub log: SharedLog,
     pub added: Vec<Phrase>,
     /// Whether the text is whole, and meant only for the user who made the file.

@@ -24,7 +24,7 @@ use crate::parse::formats::alerts::ALERTS;
 use crate::report::{BlockReport, Report, SourceReport};
 
 /// Receives a source index, a line number and the text of that line.
-pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
+pub(crate) type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
 
 /// Receives the same as a [`Visit`], and returns whether the excerpt may need that line.
 pub(crate) type Filter<'a> = dyn Fn(u32, u32, &str) -> bool + 'a;
@@ -45,7 +45,7 @@ pub(crate) enum Extent {
 
 /// The excerpted texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Excerpt {
+pub(crate) struct Excerpt {
     /// In the order of the sources; none is empty.
     pub texts: Vec<Named>,
     /// The new positions of the blocks.
@@ -55,7 +55,7 @@ pub struct Excerpt {
 }
 
 /// Maps the first line of a block from (source index, line) to (text name, line).
-pub type Moved = ((u32, u32), (String, u32));
+pub(crate) type Moved = ((u32, u32), (String, u32));
 
 /// What an excerpt keeps.
 #[derive(Clone, Copy)]

@@ -8,9 +8,9 @@ use crate::link::cover::Cover;
 use crate::link::{COMFORTABLE, opened};
 
 /// A longer QR code is too dense for a phone camera.
-pub(crate) const MAX_QR_LEN: usize = 1_200;
+pub const MAX_QR_LEN: usize = 1_200;
 /// The lowest limit among email clients: classic Outlook truncates longer links.
-pub(crate) const MAX_MAIL_LEN: usize = 2_000;
+pub const MAX_MAIL_LEN: usize = 2_000;
 const MAX_CHAT_LEN: usize = 4_000;
 const MAX_CHARS: usize = 100;
 

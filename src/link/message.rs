@@ -14,7 +14,7 @@ pub struct FoundLink {
     /// `1d.…`; it may be truncated.
     pub payload: String,
     /// What follows the payload: `&v=lesson&l=en`.
-    pub route: String,
+    pub(crate) route: String,
     /// The text without the link, if that has kubectl output or a manifest. The link is then only offered.
     pub output: Option<String>,
 }

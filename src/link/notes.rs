@@ -32,7 +32,7 @@ pub(super) fn note_line(words: &[&str]) -> String {
 
 impl Notes {
     /// The notes for an excerpt of the texts, in which blocks have moved. The reasons for dismissals lose their recognised secrets.
-    pub fn moved(&self, report: &Report, moved: &[Moved]) -> Self {
+    pub(crate) fn moved(&self, report: &Report, moved: &[Moved]) -> Self {
         let place = |it: &Correction| {
             let source = report.sources.iter().position(|source| source.name == it.source)?;
             let from = (u32::try_from(source).ok()?, it.line);
@@ -49,7 +49,7 @@ impl Notes {
     }
 
     /// Serialises the notes.
-    pub fn to_text(&self) -> String {
+    pub(crate) fn to_text(&self) -> String {
         let mut out = self.version.clone();
         let mut line = |words: &[&str]| out += &note_line(words);
         if self.cluster > 0 {

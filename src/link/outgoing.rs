@@ -1,7 +1,7 @@
 //! The one thing that may leave: facts, and the quotes that the sender reviews. Links, files, pictures, Markdown, summaries, lessons,
 //! drills and the answers to an assistant are all made from an [`Outgoing`].
 
-pub(crate) mod contents;
+pub mod contents;
 mod link;
 mod review;
 

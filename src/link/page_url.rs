@@ -15,7 +15,7 @@ pub fn page_url(typed: &str) -> Result<String, Phrase> {
 }
 
 /// Whether only the machine itself can open an address.
-pub(crate) fn is_loopback(url: &str) -> bool {
+pub fn is_loopback(url: &str) -> bool {
     let authority = url.split('/').nth(2).unwrap_or_default();
     let host = match authority.strip_prefix('[') {
         Some(bracketed) => bracketed.split(']').next(),

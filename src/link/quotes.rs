@@ -28,17 +28,17 @@ use crate::report::excerpt::FILTER;
 pub struct Quote {
     /// Identifies it, whether or not names are hidden.
     pub key: String,
-    pub kind: QuoteKind,
+    pub(crate) kind: QuoteKind,
     /// The object or log that has it first; empty if there is none.
-    pub owner: String,
+    pub(crate) owner: String,
     pub text: String,
-    pub count: usize,
+    pub(crate) count: usize,
     /// Whether the sender has struck it out.
     pub is_struck: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum QuoteKind {
+pub(crate) enum QuoteKind {
     Log,
     Request,
     Message,

@@ -46,7 +46,7 @@ impl<'a> Redacted<'a> {
     }
 
     /// Whole lines, apart from recognised secrets, for a user who chooses to share everything.
-    pub fn whole(session: &'a Session, report: &'a Report) -> Self {
+    pub(crate) fn whole(session: &'a Session, report: &'a Report) -> Self {
         Self { session, report: Cow::Borrowed(report), reduction: Reduction::default() }
     }
 

@@ -11,7 +11,7 @@ use crate::parse::formats::alerts::Alert;
 
 impl Cluster {
     /// Each alert once, with its object. Every cluster has some alerts, so those in a bundle do not count.
-    pub(crate) fn firing_alerts(&self) -> Vec<(ObjectRef, &Alert)> {
+    pub fn firing_alerts(&self) -> Vec<(ObjectRef, &Alert)> {
         let is_chosen = |alert: &&Alert| !self.provenance.is_collected(alert.name.span);
         let mut all: Vec<&Alert> = self.provenance.alerts.iter().filter(is_chosen).collect();
         all.order_by_key(|alert| alert.name.span);

@@ -12,7 +12,7 @@ use crate::model::recognise::recognise;
 const SYSTEM: [&str; 9] = ["kube-", "openshift", "cattle-", "tigera-", "istio-", "gke-", "aws-", "azure-", "calico-"];
 
 /// Whether a namespace comes with a distribution.
-pub(crate) fn is_system_namespace(namespace: &str) -> bool {
+pub fn is_system_namespace(namespace: &str) -> bool {
     SYSTEM.iter().any(|prefix| namespace.starts_with(prefix))
 }
 
@@ -23,7 +23,7 @@ fn is_infrastructure(product: &Recognised) -> bool {
 
 impl Cluster {
     /// Whether nothing suggests that a pod runs a component of a cluster. A private etcd, such as `apisix-etcd-0`, still is etcd.
-    pub(crate) fn is_application(&self, pod: &ObjectRef, container: Option<&str>) -> bool {
+    pub fn is_application(&self, pod: &ObjectRef, container: Option<&str>) -> bool {
         let namespace = pod.namespace.as_deref();
         if pod.is_stand_in() || namespace.is_some_and(is_system_namespace) {
             return false;
@@ -54,18 +54,18 @@ pub(super) fn correct_signatures(cluster: &mut Cluster) {
 
 impl LogFact {
     /// Whether it is known to be in the log of a pod.
-    pub(crate) fn is_of_pod(&self, cluster: &Cluster) -> bool {
+    pub fn is_of_pod(&self, cluster: &Cluster) -> bool {
         self.namespace.is_some() || cluster.provenance.origin(self.span).is_some_and(|it| it.typed.is_kubectl() && it.typed.verb == "logs")
     }
 
     /// Whether it is in the log of a pod that runs an application.
-    pub(crate) fn is_of_application(&self, cluster: &Cluster) -> bool {
+    pub fn is_of_application(&self, cluster: &Cluster) -> bool {
         let name = self.name.as_deref().filter(|_| self.is_of_pod(cluster));
         name.is_some_and(|name| cluster.is_application(&ObjectRef::pod(self.namespace.as_deref(), name), self.program.as_deref()))
     }
 
     /// The meaning of its last line, given who wrote it.
-    pub(crate) fn meaning_in(&self, cluster: &Cluster) -> Option<Meaning> {
+    pub fn meaning_in(&self, cluster: &Cluster) -> Option<Meaning> {
         if self.is_of_application(cluster) { look_up_for_application(&self.message, self.circumstances()).meaning } else { self.meaning() }
     }
 }

@@ -7,13 +7,13 @@ mod absorb;
 mod admit;
 mod api_groups;
 mod append;
-pub(crate) mod budget;
+pub mod budget;
 mod by_events;
 mod chronology;
 mod current;
 mod custom;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) mod detached;
+pub mod detached;
 mod distribution;
 mod earlier;
 mod endpoint;
@@ -57,7 +57,7 @@ use std::rc::Rc;
 use porthole_base::kind::{Kind, is_foreign};
 use porthole_base::order::Map;
 
-pub(crate) use self::roots::{Builders, Placement};
+pub use self::roots::{Builders, Placement};
 use crate::model::build::budget::Budget;
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed};
@@ -89,7 +89,7 @@ pub struct Builder {
     /// Whether the texts are successive snapshots.
     successive: bool,
     /// Whether reading stopped early, so that a dump may lack namespaces.
-    pub(crate) is_partial: bool,
+    pub is_partial: bool,
     budget: Rc<Budget>,
     counted: admit::Counted,
     /// What each root of a Kustomization includes, by its folder.
@@ -113,12 +113,12 @@ impl Builder {
     }
 
     /// The values of the variables with a secret's name.
-    pub(crate) fn secret_values(&self) -> Vec<String> {
+    pub fn secret_values(&self) -> Vec<String> {
         self.specs.secret_values.iter().cloned().collect()
     }
 
     /// The lines that record an output as not collected.
-    pub(crate) fn collection_gaps(&self) -> impl Iterator<Item = &str> {
+    pub fn collection_gaps(&self) -> impl Iterator<Item = &str> {
         let messages = self.seen.iter().filter_map(|it| if let Observation::Message(message) = &it.what { Some(message) } else { None });
         messages.filter(|it| it.is_collection_gap()).map(|it| it.text.as_str())
     }

@@ -10,10 +10,10 @@ use crate::model::provenance::{Origin, Provenance};
 use crate::parse::cell::is_name;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Client {
+pub struct Client {
     /// The words that replace `kubectl`. They never come from the text, so they cannot hold a credential.
     pub program: Option<String>,
-    pub distribution: Option<&'static str>,
+    pub(crate) distribution: Option<&'static str>,
     pub shell: Shell,
     /// Whether a list of all namespaces was forbidden.
     pub is_namespaced: bool,
@@ -85,7 +85,7 @@ impl Client {
 
 impl Cluster {
     /// Whether suggested commands repeat a flag that names it.
-    pub(crate) fn names_context(&self) -> bool {
+    pub fn names_context(&self) -> bool {
         self.access.iter().any(|(flag, _)| flag == "--context" || flag == "--cluster")
     }
 }

@@ -94,7 +94,7 @@ pub fn is_plain(text: &str) -> bool {
 }
 
 /// Whether a program takes a text as a single value: a word that is not an option.
-pub(crate) fn is_bare_value(text: &str) -> bool {
+pub fn is_bare_value(text: &str) -> bool {
     is_plain(text) && !text.starts_with('-')
 }
 
@@ -212,7 +212,7 @@ pub struct KubectlMessage {
 
 impl KubectlMessage {
     /// Whether it only records that a collection lacks the output of its command.
-    pub(crate) fn is_collection_gap(&self) -> bool {
+    pub fn is_collection_gap(&self) -> bool {
         self.text.starts_with(crate::parse::message::NOT_COLLECTED)
     }
 }

@@ -23,7 +23,7 @@ const TELLING_ADDITIONS: [&str; 3] = ["nodeSelector.", "resources.", "securityCo
 
 /// What a pod is compared with.
 #[derive(Clone, Copy)]
-pub(crate) enum Baseline<'a> {
+pub enum Baseline<'a> {
     /// A ready pod of another revision of its workload.
     Sibling(&'a Pod),
     /// A revision of its workload, whose date is unknown or old.
@@ -35,14 +35,14 @@ pub(crate) enum Baseline<'a> {
     Manifest(&'a ObjectRef),
 }
 
-pub(crate) struct Comparison<'a> {
+pub struct Comparison<'a> {
     pub baseline: Baseline<'a>,
     pub template: Template<'a>,
     /// Never empty. `before` is the baseline's value, and `after` that of the pod.
     pub differences: Vec<Difference<'a>>,
 }
 
-pub(crate) struct Comparer<'a, 'r> {
+pub struct Comparer<'a, 'r> {
     cluster: &'a Cluster,
     rollouts: &'r Rollouts<'a>,
     /// The spec that stands for the pods of each revision.
@@ -54,7 +54,7 @@ pub(crate) struct Comparer<'a, 'r> {
 }
 
 impl<'a, 'r> Comparer<'a, 'r> {
-    pub(crate) fn new(cluster: &'a Cluster, rollouts: &'r Rollouts<'a>) -> Self {
+    pub fn new(cluster: &'a Cluster, rollouts: &'r Rollouts<'a>) -> Self {
         let (mut of_revision, mut ready) = (BTreeMap::new(), BTreeMap::new());
         for spec in cluster.graph.of_kind("Pod") {
             let Some(pod) = cluster.pods.get(&spec.id) else { continue };
@@ -67,7 +67,7 @@ impl<'a, 'r> Comparer<'a, 'r> {
     }
 
     /// A recent rollout says the same as a sibling or a revision would, so they are then left out.
-    pub(crate) fn compare(&self, pod: &Pod) -> Vec<Comparison<'a>> {
+    pub fn compare(&self, pod: &Pod) -> Vec<Comparison<'a>> {
         let (cluster, workload) = (self.cluster, whole_of(self.cluster, &pod.id));
         let own = cluster.graph.spec(&pod.id).or_else(|| self.of_revision.get(&pod.revision()?).copied());
         let own = own.filter(|spec| spec.form != Form::Manifest).and_then(Template::of);
@@ -159,17 +159,17 @@ fn is_of_template(difference: &Difference<'_>) -> bool {
 }
 
 /// Whether a pod shows a fault of its own, by its state or in its log.
-pub(crate) fn is_suspect(cluster: &Cluster, pod: &Pod) -> bool {
+pub fn is_suspect(cluster: &Cluster, pod: &Pod) -> bool {
     pod.is_well() == Some(false) || cluster.logs_named(&pod.id.name).any(|fact| fact.is_error())
 }
 
 /// Every difference that a report may state. Sharing needs to know them.
-pub(crate) fn stated_differences(cluster: &Cluster) -> Vec<Difference<'_>> {
+pub fn stated_differences(cluster: &Cluster) -> Vec<Difference<'_>> {
     differences_between(cluster, |_, _| true)
 }
 
 /// Those that have two masked values or more. Nearly every pod has the masked values of its template, and is not compared with it.
-pub(crate) fn masked_differences(cluster: &Cluster) -> Vec<Difference<'_>> {
+pub fn masked_differences(cluster: &Cluster) -> Vec<Difference<'_>> {
     let have_other_values =
         |one: &Spec, other: &Spec| one.masked.iter().map(|(_, value)| value).ne(other.masked.iter().map(|(_, value)| value));
     let mut all = differences_between(cluster, have_other_values);

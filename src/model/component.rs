@@ -45,7 +45,7 @@ pub enum Role {
 
 impl Role {
     /// The role with that name in the table of products.
-    pub fn parse(name: &str) -> Option<Self> {
+    pub(crate) fn parse(name: &str) -> Option<Self> {
         Some(match name {
             "ApiServer" => Self::ApiServer,
             "Etcd" => Self::Etcd,

@@ -20,7 +20,7 @@ use crate::parse::objects::json_text::{FILTER, Straight};
 use crate::parse::record::Places;
 
 /// Extracts the fields of a value.
-pub type Make = fn(Value<'_>, &dyn Places) -> Map<String, Seen<String>>;
+pub(crate) type Make = fn(Value<'_>, &dyn Places) -> Map<String, Seen<String>>;
 
 /// Fields by path, masked like every string in the model.
 #[derive(Clone, Default)]
@@ -42,7 +42,7 @@ struct Unread {
 }
 
 /// The text of a part of an object.
-pub struct Kept(Arc<KeptText>);
+pub(crate) struct Kept(Arc<KeptText>);
 
 /// It is shared by `Arc`, so that a pod can be read on another thread.
 struct KeptText {
@@ -54,7 +54,7 @@ struct KeptText {
 
 impl Kept {
     /// Keeps the text of a value if it can be parsed again.
-    pub fn new(value: Value<'_>, places: &dyn Places) -> Option<Rc<Self>> {
+    pub(crate) fn new(value: Value<'_>, places: &dyn Places) -> Option<Rc<Self>> {
         Self::after(value, places, &mut LastText::default())
     }
 
@@ -68,7 +68,7 @@ impl Kept {
 
 impl Fields {
     /// The fields of a value: extracted later if its text is kept, else now.
-    pub fn read_or_defer(value: Value<'_>, places: &dyn Places, kept: Option<&Rc<Kept>>, make: Make) -> Self {
+    pub(crate) fn read_or_defer(value: Value<'_>, places: &dyn Places, kept: Option<&Rc<Kept>>, make: Make) -> Self {
         let unread = kept.zip(value.as_map_text()).map(|(kept, (_, place))| Unread {
             kept: Arc::clone(&kept.0),
             from: place.start.saturating_sub(kept.0.place.start),

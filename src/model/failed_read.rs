@@ -13,10 +13,10 @@ use crate::model::provenance::Origin;
 const MAX_COMMANDS_TO_RETRY: usize = 8;
 
 /// Begins the line that the kubelet sends in place of a log that it cannot read.
-pub(crate) const LOG_NOT_RETRIEVED: &str = "unable to retrieve container logs";
+pub const LOG_NOT_RETRIEVED: &str = "unable to retrieve container logs";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum FailedRead<'a> {
+pub enum FailedRead<'a> {
     /// The user may not list a kind in all namespaces.
     AllNamespaces,
     /// The user may not read logs.
@@ -39,7 +39,7 @@ impl KubectlMessage {
 }
 
 /// The name in `pods "web-1" not found`.
-pub(crate) fn pod_not_found(text: &str) -> Option<&str> {
+pub fn pod_not_found(text: &str) -> Option<&str> {
     Some(text.split_once("pods \"")?.1.split_once("\" not found")?.0)
 }
 
@@ -49,12 +49,12 @@ fn refused_resource(text: &str) -> &str {
 }
 
 impl Cluster {
-    pub(crate) fn failed_reads(&self) -> impl Iterator<Item = (&KubectlMessage, FailedRead<'_>)> {
+    pub fn failed_reads(&self) -> impl Iterator<Item = (&KubectlMessage, FailedRead<'_>)> {
         self.messages.iter().filter_map(|message| Some((message, self.failed_read(message)?)))
     }
 
     /// Whether only lists of all namespaces have failed, and the user has since listed each of their kinds in some namespace.
-    pub(crate) fn has_narrowed_failed_reads(&self) -> bool {
+    pub fn has_narrowed_failed_reads(&self) -> bool {
         let mut last_lists: BTreeMap<&Kind, Span> = BTreeMap::new();
         for list in &self.scope.listings {
             let last = last_lists.entry(&list.kind).or_insert(list.span);
@@ -78,7 +78,7 @@ impl Cluster {
     }
 
     /// Whether a read named the wrong object, namespace or kind, and the text has the output that the user wanted.
-    pub(crate) fn is_corrected_slip(&self, error: &KubectlMessage, failure: FailedRead<'_>) -> bool {
+    pub fn is_corrected_slip(&self, error: &KubectlMessage, failure: FailedRead<'_>) -> bool {
         let Some(own) = self.provenance.origin(error.span) else { return false };
         let mut retries = self.retries(own, error.span).filter(|retry| retry.typed.verb == own.typed.verb);
         let names = |retry: &Origin, name: &str| {
@@ -97,14 +97,14 @@ impl Cluster {
     }
 
     /// Whether the user has typed the command that printed this error again, with another name for the program.
-    pub(crate) fn has_corrected_program(&self, error: Span) -> bool {
+    pub fn has_corrected_program(&self, error: Span) -> bool {
         let Some(own) = self.provenance.origin(error) else { return false };
         let Some((_, arguments)) = own.command.split_once(' ') else { return false };
         self.retries(own, error).any(|retry| retry.command.split_once(' ').is_some_and(|(_, repeated)| repeated == arguments))
     }
 
     /// The errors of a `kubectl exec` whose program the image lacks, if another program has since run in that pod.
-    pub(crate) fn corrected_execs(&self) -> Vec<Span> {
+    pub fn corrected_execs(&self) -> Vec<Span> {
         let mut corrected = Vec::new();
         for error in self.messages.iter().filter(|error| error.text.contains("executable file not found")).take(MAX_COMMANDS_TO_RETRY) {
             let Some(own) = self.provenance.origin(error.span).filter(|own| own.typed.verb == "exec") else { continue };

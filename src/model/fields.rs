@@ -7,7 +7,8 @@ use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::{Stamp, parse_age};
 
-pub(crate) use self::printed::{is_name_of, printed_names};
+pub use self::printed::is_name_of;
+pub(crate) use self::printed::printed_names;
 use crate::model::cluster::{Cluster, Other};
 
 /// A condition of an object.
@@ -31,54 +32,54 @@ const LONG_SECS: i64 = 600;
 impl Other {
     /// The value at an API path such as `spec.suspend`: as kubectl prints it, else from YAML or JSON. Outdated values are gone.
     /// For a list or a map, that is its printed text or its first value.
-    pub(crate) fn at(&self, path: &str) -> Option<&Seen<String>> {
+    pub fn at(&self, path: &str) -> Option<&Seen<String>> {
         self.all_at(path).next()
     }
 
     /// The values at an API path in all forms, in the order of [`Self::at`].
-    pub(crate) fn all_at<'a>(&'a self, path: &str) -> impl Iterator<Item = &'a Seen<String>> {
+    pub fn all_at<'a>(&'a self, path: &str) -> impl Iterator<Item = &'a Seen<String>> {
         let (columns, labels) = printed_names(path);
         let printed = columns.iter().chain(labels).filter_map(|name| self.fields.get(*name));
         printed.chain(self.fields.get(path)).chain(self.below(path).map(|(_, seen)| seen))
     }
 
     /// Like [`Self::at`], but skips empty values and kubectl's words for them.
-    pub(crate) fn known_at(&self, path: &str) -> Option<&Seen<String>> {
+    pub fn known_at(&self, path: &str) -> Option<&Seen<String>> {
         self.all_at(path).find(|it| is_known(it))
     }
 
     /// The text at an API path; empty if unknown.
-    pub(crate) fn text_at(&self, path: &str) -> &str {
+    pub fn text_at(&self, path: &str) -> &str {
         self.at(path).map_or("", |it| it.value.as_str())
     }
 
     /// The number at the start of the value at an API path.
-    pub(crate) fn number_at(&self, path: &str) -> Option<u64> {
+    pub fn number_at(&self, path: &str) -> Option<u64> {
         leading_number(self.at(path)?)
     }
 
     /// The value at an API path, only if a table shows it.
-    pub(crate) fn column(&self, path: &str) -> Option<&Seen<String>> {
+    pub fn column(&self, path: &str) -> Option<&Seen<String>> {
         self.field(printed_names(path).0)
     }
 
     /// The value at an API path, only if a description shows it.
-    pub(crate) fn label(&self, path: &str) -> Option<&Seen<String>> {
+    pub fn label(&self, path: &str) -> Option<&Seen<String>> {
         self.field(printed_names(path).1)
     }
 
     /// The value at an API path, only if a table or a description shows it.
-    pub(crate) fn printed(&self, path: &str) -> Option<&Seen<String>> {
+    pub fn printed(&self, path: &str) -> Option<&Seen<String>> {
         self.column(path).or_else(|| self.label(path))
     }
 
     /// The lines that a description shows below the label of an API path.
-    pub(crate) fn below_label(&self, path: &str) -> impl Iterator<Item = (&str, &Seen<String>)> + use<'_> {
+    pub fn below_label(&self, path: &str) -> impl Iterator<Item = (&str, &Seen<String>)> + use<'_> {
         printed_names(path).1.iter().flat_map(|label| self.below(label))
     }
 
     /// The values below an API path, each with the rest of its path.
-    pub(crate) fn below(&self, path: &str) -> impl Iterator<Item = (&str, &Seen<String>)> + use<'_> {
+    pub fn below(&self, path: &str) -> impl Iterator<Item = (&str, &Seen<String>)> + use<'_> {
         let place = |key: &String| match key.strip_prefix(path) {
             Some(rest) => rest.bytes().next().cmp(&Some(b'.')),
             None => key.as_str().cmp(path),
@@ -88,17 +89,17 @@ impl Other {
     }
 
     /// The values of all fields, in any form.
-    pub(crate) fn values(&self) -> impl Iterator<Item = &Seen<String>> {
+    pub fn values(&self) -> impl Iterator<Item = &Seen<String>> {
         self.fields.values()
     }
 
     /// Whether it was pasted as YAML or JSON, in which an absent field is really absent.
-    pub(crate) fn is_structured(&self) -> bool {
+    pub fn is_structured(&self) -> bool {
         self.fields.contains_key("metadata.name")
     }
 
     /// Whether it was pasted as YAML or JSON from an API server, and not as a manifest.
-    pub(crate) fn is_live(&self) -> bool {
+    pub fn is_live(&self) -> bool {
         self.fields.contains_key("metadata.creationTimestamp")
     }
 
@@ -113,7 +114,7 @@ impl Other {
     }
 
     /// The status of a condition and its line, from the column that is named after it or from the condition itself.
-    pub(crate) fn condition_status(&self, kind: &str) -> Option<(&str, Span)> {
+    pub fn condition_status(&self, kind: &str) -> Option<(&str, Span)> {
         let cell = self.fields.get(&kind.to_ascii_uppercase()).map(|it| (it.value.as_str(), it.span));
         cell.or_else(|| self.condition(kind).map(|it| (it.status, it.span)))
     }
@@ -186,7 +187,7 @@ impl Cluster {
 
     /// Whether an object has had this many seconds to settle. A description or an API object alone does not show its age: then only
     /// a recent event shows that it is still changing. A manifest was never created.
-    pub(crate) fn has_had_time(&self, it: &Other, secs: i64) -> bool {
+    pub fn has_had_time(&self, it: &Other, secs: i64) -> bool {
         let is_manifest = it.is_structured() && !it.is_live();
         match self.age_of(it) {
             Some(age) => age >= secs,

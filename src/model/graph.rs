@@ -10,7 +10,7 @@ mod calls;
 mod dependents;
 mod logged;
 mod names;
-pub(crate) mod operators;
+pub mod operators;
 mod owners;
 mod policy;
 mod reference;
@@ -27,13 +27,14 @@ use porthole_base::order::SharedSort;
 use porthole_base::order::equal_range;
 use porthole_base::strings::MAX_PREFIX_LEN;
 
-pub(crate) use self::address::Address;
-pub(crate) use self::logged::{Listener, LoggedAddress};
-pub(crate) use self::names::LooseEnds;
-pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
-pub(crate) use self::reference::{Break, Reference, Relation, State};
-pub(crate) use self::routes::{RouteNames, backend_named, upstream_pod};
-pub(crate) use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
+pub use self::address::Address;
+pub use self::logged::Listener;
+pub(crate) use self::logged::LoggedAddress;
+pub use self::names::LooseEnds;
+pub use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
+pub use self::reference::{Break, Reference, Relation, State};
+pub use self::routes::{RouteNames, backend_named, upstream_pod};
+pub use self::similar::{closest, edit_distance, is_sibling, is_similar, words};
 use crate::model::cluster::Cluster;
 use crate::model::identity::{controller, whole_of};
 use crate::model::lookups::Lookups;
@@ -57,8 +58,8 @@ pub struct Graph {
     /// The indices of the references that lead to each spec.
     incoming: BTreeMap<ObjectRef, Vec<usize>>,
     listeners: BTreeMap<ObjectRef, Vec<Listener>>,
-    pub(crate) operators: operators::Operators,
-    pub(crate) notes: ManifestNotes,
+    pub operators: operators::Operators,
+    pub notes: ManifestNotes,
     pub(super) lookups: Lookups,
 }
 
@@ -103,7 +104,7 @@ impl Graph {
     }
 
     /// Every object, except pods that only a table shows or that a sibling represents.
-    pub(crate) fn specs(&self) -> &[Spec] {
+    pub fn specs(&self) -> &[Spec] {
         &self.specs
     }
 
@@ -113,33 +114,33 @@ impl Graph {
     }
 
     /// The objects of a kind such as `Service` or `HTTPRoute`.
-    pub(crate) fn of_kind(&self, kind: &str) -> &[Spec] {
+    pub fn of_kind(&self, kind: &str) -> &[Spec] {
         equal_range(&self.specs, |it| it.kind().cmp(kind))
     }
 
     /// The objects of a kind and name, in any namespace.
-    pub(crate) fn named(&self, kind: &str, name: &str) -> &[Spec] {
+    pub fn named(&self, kind: &str, name: &str) -> &[Spec] {
         equal_range(&self.specs, |it| (it.kind(), it.name()).cmp(&(kind, name)))
     }
 
-    pub(crate) fn spec(&self, id: &ObjectRef) -> Option<&Spec> {
+    pub fn spec(&self, id: &ObjectRef) -> Option<&Spec> {
         equal_range(self.named(id.kind.name(), &id.name), |it| it.id.namespace.cmp(&id.namespace)).first()
     }
 
     /// The object that a name means in a namespace. An omitted namespace on either side may be any.
-    pub(crate) fn find(&self, kind: &str, namespace: Option<&str>, name: &str) -> Option<&Spec> {
+    pub fn find(&self, kind: &str, namespace: Option<&str>, name: &str) -> Option<&Spec> {
         let named = self.named(kind, name);
         let exact = equal_range(named, |it| it.namespace().cmp(&namespace)).first();
         exact.or_else(|| named.iter().find(|it| may_be_same_namespace(it.namespace(), namespace)))
     }
 
     /// One spec with a pod template for each controller and each bare pod.
-    pub(crate) fn workloads(&self) -> impl Iterator<Item = &Spec> {
+    pub fn workloads(&self) -> impl Iterator<Item = &Spec> {
         self.workloads.iter().filter_map(|at| self.specs.get(*at))
     }
 
     /// The spec among [`Self::workloads`] that represents a pod or a controller.
-    pub(crate) fn workload_of(&self, cluster: &Cluster, id: &ObjectRef) -> Option<&Spec> {
+    pub fn workload_of(&self, cluster: &Cluster, id: &ObjectRef) -> Option<&Spec> {
         if self.templates.is_empty() {
             return None;
         }
@@ -150,49 +151,49 @@ impl Graph {
     }
 
     /// The pods in the text that belong to a workload.
-    pub(crate) fn pods_of<'a>(&'a self, cluster: &'a Cluster, workload: &'a Spec) -> impl Iterator<Item = &'a Pod> {
+    pub fn pods_of<'a>(&'a self, cluster: &'a Cluster, workload: &'a Spec) -> impl Iterator<Item = &'a Pod> {
         let stem = cluster.pods.get(&workload.id).and_then(controller).map_or_else(|| workload.id.name.clone(), |it| it.name);
         let pods = cluster.pods_starting(workload.id.namespace.as_deref(), stem.get(..MAX_PREFIX_LEN).unwrap_or(&stem));
         pods.filter(move |pod| self.workload_of(cluster, &pod.id).is_some_and(|it| it.id == workload.id))
     }
 
     /// The Service or node with an IP address.
-    pub(crate) fn owner_of_ip(&self, ip: &str) -> Option<&ObjectRef> {
+    pub fn owner_of_ip(&self, ip: &str) -> Option<&ObjectRef> {
         self.by_ip.get(ip)
     }
 
     /// Where the programs of a pod listen, according to its logs.
-    pub(crate) fn listeners(&self, pod: &ObjectRef) -> &[Listener] {
+    pub fn listeners(&self, pod: &ObjectRef) -> &[Listener] {
         self.listeners.get(pod).map_or(&[], Vec::as_slice)
     }
 
-    pub(crate) fn references(&self) -> &[Reference] {
+    pub fn references(&self) -> &[Reference] {
         &self.references
     }
 
     /// The references that an object holds.
-    pub(crate) fn references_from(&self, id: &ObjectRef) -> &[Reference] {
+    pub fn references_from(&self, id: &ObjectRef) -> &[Reference] {
         equal_range(&self.references, |it| it.from.cmp(id))
     }
 
     /// The references that lead to an object that has a spec. Those of `NetworkPolicies` are in [`Policies`], because each of them may
     /// select every workload.
-    pub(crate) fn references_to(&self, id: &ObjectRef) -> impl Iterator<Item = &Reference> + use<'_> {
+    pub fn references_to(&self, id: &ObjectRef) -> impl Iterator<Item = &Reference> + use<'_> {
         self.incoming.get(id).into_iter().flatten().filter_map(|at| self.references.get(*at))
     }
 
     /// The selector of a Service, budget, policy or monitor, if the text shows one.
-    pub(crate) fn selection(&self, id: &ObjectRef) -> Option<&Reference> {
+    pub fn selection(&self, id: &ObjectRef) -> Option<&Reference> {
         self.references_from(id).iter().find(|it| it.relation == Relation::Selects)
     }
 
     /// The unfinished pods that the selector of an object matches.
-    pub(crate) fn selected_pods<'a>(&'a self, cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub fn selected_pods<'a>(&'a self, cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.selection(id).into_iter().flat_map(|it| it.targets.iter()).filter_map(|id| cluster.pods.get(id))
     }
 
     /// The workloads whose pods the selector of an object matches, each once.
-    pub(crate) fn selected_workloads(&self, cluster: &Cluster, id: &ObjectRef) -> Vec<&Spec> {
+    pub fn selected_workloads(&self, cluster: &Cluster, id: &ObjectRef) -> Vec<&Spec> {
         let targets = self.selection(id).into_iter().flat_map(|it| it.targets.iter());
         let distinct: BTreeMap<&ObjectRef, &Spec> = targets.filter_map(|id| self.workload_of(cluster, id)).map(|it| (&it.id, it)).collect();
         distinct.into_values().collect()

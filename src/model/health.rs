@@ -12,7 +12,7 @@ use crate::model::workload::Outcome;
 
 /// What the text shows of an object's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Health {
+pub enum Health {
     Healthy,
     Harmed,
     /// A complete list does not contain it, or it is a pod that was replaced.
@@ -28,7 +28,7 @@ impl From<Option<bool>> for Health {
 
 impl Cluster {
     /// The health of any object.
-    pub(crate) fn health(&self, id: &ObjectRef) -> Health {
+    pub fn health(&self, id: &ObjectRef) -> Health {
         let shown = match id.kind {
             Kind::Cluster => return Health::Unknown,
             // A host name in a journal can differ from its node's name.
@@ -47,7 +47,7 @@ impl Cluster {
     }
 
     /// The lines that name an object, in each output that shows it.
-    pub(crate) fn sightings(&self, id: &ObjectRef) -> &[Span] {
+    pub fn sightings(&self, id: &ObjectRef) -> &[Span] {
         let lines = match id.kind {
             Kind::Pod => self.pods.get(id).map(|pod| &pod.sightings),
             Kind::Node => self.nodes.get(&id.name).map(|node| &node.sightings),
@@ -57,7 +57,7 @@ impl Cluster {
     }
 
     /// Whether the text shows the state of any pod or node.
-    pub(crate) fn shows_state(&self) -> bool {
+    pub fn shows_state(&self) -> bool {
         self.nodes.values().any(|node| node.is_ready().is_some()) || self.pods.values().any(|pod| pod_is_healthy(pod).is_some())
     }
 

@@ -18,14 +18,14 @@ const SERVICES: [(&str, &str, &[&str]); 4] = [
 const BUILT_IN: [&str; 4] = ["k0s", "k3d", "k3s", "microk8s"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Hosting {
+pub enum Hosting {
     Managed(&'static str),
     /// Only names suggest the service.
     LikelyManaged(&'static str),
     BuiltIn(&'static str),
 }
 
-pub(crate) fn hosting(cluster: &Cluster) -> Option<Hosting> {
+pub fn hosting(cluster: &Cluster) -> Option<Hosting> {
     if cluster.pods_of(Role::ApiServer).next().is_some() {
         return None;
     }
@@ -43,14 +43,14 @@ pub(crate) fn hosting(cluster: &Cluster) -> Option<Hosting> {
 }
 
 /// What to call etcd in a distribution that may keep its state in an SQL database instead.
-pub(crate) fn neutral_store_name(cluster: &Cluster) -> Option<Phrase> {
+pub fn neutral_store_name(cluster: &Cluster) -> Option<Phrase> {
     let may_lack_etcd =
         matches!(hosting(cluster), Some(Hosting::BuiltIn(_))) && !cluster.nodes.values().any(|node| node.roles.contains("etcd"));
     may_lack_etcd.then(|| phrase!("datastore", "数据存储"))
 }
 
 impl Hosting {
-    pub(crate) fn phrase(self) -> Phrase {
+    pub fn phrase(self) -> Phrase {
         match self {
             Self::Managed(name) => phrase!("managed by {name}", "由 {name} 托管", name = name),
             Self::LikelyManaged(name) => phrase!("likely managed by {name}", "很可能由 {name} 托管", name = name),

@@ -2,12 +2,12 @@
 //!
 //! An answer is proved by a reference or guessed from a name. Equal names of different kinds mean nothing.
 
-mod backends;
+pub mod backends;
 mod hosts;
 mod ids;
 mod parent;
 mod providers;
-pub(crate) mod stores;
+pub mod stores;
 mod workload;
 
 use std::cmp::Ordering;
@@ -16,13 +16,13 @@ use std::sync::OnceLock;
 use porthole_base::kind::Kind;
 use porthole_base::strings::{without_generated, without_minute};
 
-pub(crate) use self::backends::{Backends, backends, serves};
-pub(crate) use self::hosts::{is_same_host, node_of_host};
-pub(crate) use self::ids::without_ids;
+pub use self::backends::{Backends, backends, serves};
+pub use self::hosts::{is_same_host, node_of_host};
+pub use self::ids::without_ids;
 use self::parent::parent_by_name;
-pub(crate) use self::parent::{KnownBy, Parent, are_siblings, parent_of};
-pub(crate) use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
-pub(crate) use self::workload::WorkloadId;
+pub use self::parent::{KnownBy, Parent, are_siblings, parent_of};
+pub use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
+pub use self::workload::WorkloadId;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -32,26 +32,26 @@ use crate::model::query::workload::makes_equal;
 const DIRECT_CONTROLLERS: [Kind; 5] = [Kind::DaemonSet, Kind::Job, Kind::ReplicaSet, Kind::ReplicationController, Kind::Deployment];
 
 /// Stands for the kind of a workload whose pods do not show their owner.
-pub(crate) const UNKNOWN_KIND: &str = "Workload";
+pub const UNKNOWN_KIND: &str = "Workload";
 
 /// How an answer is known. A guess never supports "certain".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Basis {
+pub enum Basis {
     /// Nothing in the text suggests it, but it is common. It is only "possible".
     Usual,
     Guessed,
     Proved,
 }
 
-pub(super) type Identity = (ObjectRef, Basis);
+pub type Identity = (ObjectRef, Basis);
 
 /// What an object is a part of: the workload of a pod or revision, the Service of endpoints, or else the object itself.
-pub(crate) fn whole_of(cluster: &Cluster, id: &ObjectRef) -> ObjectRef {
+pub fn whole_of(cluster: &Cluster, id: &ObjectRef) -> ObjectRef {
     identify(cluster, id).0
 }
 
 /// [`whole_of`], and how it is known.
-pub(crate) fn identify(cluster: &Cluster, id: &ObjectRef) -> Identity {
+pub fn identify(cluster: &Cluster, id: &ObjectRef) -> Identity {
     let without_hash = without_generated(&id.name, false);
     let whole = match id.kind {
         Kind::Pod => return workload_of_pod(cluster, id),
@@ -109,7 +109,7 @@ pub(super) fn controller(pod: &Pod) -> Option<ObjectRef> {
 }
 
 /// Whether objects of this kind are pods or create them.
-pub(crate) fn runs_pods(kind: &Kind) -> bool {
+pub fn runs_pods(kind: &Kind) -> bool {
     matches!(kind, Kind::Pod | Kind::StatefulSet | Kind::CronJob) || DIRECT_CONTROLLERS.contains(kind)
 }
 

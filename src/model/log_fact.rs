@@ -9,7 +9,7 @@ use porthole_catalogue::{Circumstances, Meaning, chain};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 pub use crate::parse::record::Level;
-pub(crate) use crate::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
+pub use crate::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 
 /// Services of a node, whose journal names the host.
 const OF_NODE: &[&str] = &[
@@ -68,7 +68,7 @@ pub struct LogText {
     /// The container or program.
     pub program: Option<String>,
     /// The times of its first and last line, as written; empty if it has none.
-    pub times: (String, String),
+    pub(crate) times: (String, String),
     /// All of its lines.
     pub span: Span,
 }
@@ -89,12 +89,12 @@ impl LogText {
 
 impl LogFact {
     /// Whether it is the error that a dump has in place of a log.
-    pub(crate) fn replaces_log(&self) -> bool {
+    pub fn replaces_log(&self) -> bool {
         self.message.starts_with("Request log error: ")
     }
 
     /// The workload whose rollout this line reports as finished.
-    pub(crate) fn rolled_out(&self) -> Option<ObjectRef> {
+    pub fn rolled_out(&self) -> Option<ObjectRef> {
         let (kind, name) = self.program.as_deref().zip(self.name.clone()).filter(|_| self.signature == ROLLOUT_DONE)?;
         Some(ObjectRef { kind: Kind::parse(&kind.replace(' ', "")), namespace: self.namespace.clone(), name })
     }
@@ -105,12 +105,12 @@ impl LogFact {
     }
 
     /// Whether a program gives the reason for its exit. Source: kubernetes, `component-base/cli/run.go`: `"command failed" err="…"`.
-    pub(crate) fn is_last_word(&self) -> bool {
+    pub fn is_last_word(&self) -> bool {
         self.level == Level::Fatal || ["failed to run Kubelet", "\"command failed\""].iter().any(|words| self.message.contains(words))
     }
 
     /// Whether a service of a node wrote it.
-    pub(crate) fn is_of_node_service(&self) -> bool {
+    pub fn is_of_node_service(&self) -> bool {
         self.namespace.is_none() && self.program.as_deref().is_some_and(|program| OF_NODE.iter().any(|own| program.starts_with(own)))
     }
 
@@ -132,7 +132,7 @@ impl LogFact {
     }
 
     /// Its meaning, if its reader has recognised it.
-    pub(crate) fn stated_meaning(&self, cluster: &Cluster) -> Option<Meaning> {
+    pub fn stated_meaning(&self, cluster: &Cluster) -> Option<Meaning> {
         let slots = cluster.provenance.series(self.span)?.values.clone()?;
         Some(Meaning { entry: porthole_catalogue::entries::entry(&self.signature)?, slots })
     }
@@ -143,18 +143,18 @@ impl LogFact {
 }
 
 /// The ids of the catalogue's entries for a message and for its cause. `logged` gives the program and the level.
-pub(crate) fn entries_of(message: &str, logged: Option<&LogFact>) -> Option<[&'static str; 2]> {
+pub fn entries_of(message: &str, logged: Option<&LogFact>) -> Option<[&'static str; 2]> {
     meaning_of(message, logged).map(|chain| [chain.outer.entry.id, chain.cause().entry.id])
 }
 
 /// Those entries with the values of their slots, and the address or file that the message is about.
-pub(crate) fn meaning_of(message: &str, logged: Option<&LogFact>) -> Option<chain::Chain> {
+pub fn meaning_of(message: &str, logged: Option<&LogFact>) -> Option<chain::Chain> {
     let circumstances = logged.map(LogFact::circumstances).unwrap_or_default();
     let context = chain::Context { circumstances, speaker: None, is_application: false, holds: &|_| false, shows: &|_| None };
     chain::read(message, context)
 }
 
 /// The classes, modules and migrations that the catalogue's entries find in a message.
-pub(crate) fn code_names_of(message: &str) -> Vec<CodeName> {
+pub fn code_names_of(message: &str) -> Vec<CodeName> {
     code_name::code_names(message)
 }

@@ -85,13 +85,13 @@ impl std::fmt::Debug for Lookups {
 
 impl Cluster {
     /// The events about an object, in the order of the text.
-    pub(crate) fn events_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a Event> + use<'a> {
+    pub fn events_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a Event> + use<'a> {
         let key = |at: usize| self.events.get(at)?.object.as_ref();
         matching(&self.graph.lookups.events_by_object, self.events.len(), &key, &Some(id)).iter().filter_map(|at| self.events.get(*at))
     }
 
     /// The STATUS of the row before a pod's current back-off, which shows how its last run ended.
-    pub(crate) fn status_before_back_off(&self, pod: &Pod) -> Option<&Seen<String>> {
+    pub fn status_before_back_off(&self, pod: &Pod) -> Option<&Seen<String>> {
         if !pod.containers.is_empty() || pod_reason(pod) != "CrashLoopBackOff" {
             return None;
         }
@@ -99,7 +99,7 @@ impl Cluster {
     }
 
     /// Whether a span begins on a line of an event.
-    pub(crate) fn is_in_event(&self, line: Span) -> bool {
+    pub fn is_in_event(&self, line: Span) -> bool {
         let spans = self.graph.lookups.event_spans.get_or_init(|| {
             let mut spans: Vec<Span> = self.events.iter().map(|event| event.span).collect();
             spans.order();
@@ -111,25 +111,25 @@ impl Cluster {
     }
 
     /// The facts from the logs of a pod or node with that name, in any namespace.
-    pub(crate) fn logs_named<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a LogFact> + use<'a> {
+    pub fn logs_named<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a LogFact> + use<'a> {
         let key = |at: usize| self.logs.get(at)?.name.as_deref();
         self.logs_at(matching(&self.graph.lookups.logs_by_name, self.logs.len(), &key, &Some(name)))
     }
 
     /// The log facts with one meaning.
-    pub(crate) fn logs_meaning<'a>(&'a self, signature: &str) -> impl Iterator<Item = &'a LogFact> + use<'a> {
+    pub fn logs_meaning<'a>(&'a self, signature: &str) -> impl Iterator<Item = &'a LogFact> + use<'a> {
         let key = |at: usize| self.logs.get(at).map(|it| it.signature.as_str());
         self.logs_at(matching(&self.graph.lookups.logs_by_signature, self.logs.len(), &key, &Some(signature)))
     }
 
     /// The log facts whose last line is in a source.
-    pub(crate) fn logs_in(&self, source: SourceId) -> impl Iterator<Item = &LogFact> {
+    pub fn logs_in(&self, source: SourceId) -> impl Iterator<Item = &LogFact> {
         let key = |at: usize| self.logs.get(at).map(|it| it.last_span.source);
         self.logs_at(matching(&self.graph.lookups.logs_by_source, self.logs.len(), &key, &Some(source)))
     }
 
     /// The log facts whose statement is about an object.
-    pub(crate) fn logs_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a LogFact> + use<'a> {
+    pub fn logs_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a LogFact> + use<'a> {
         let subjects = || self.logs.iter().enumerate().filter_map(|(at, it)| Some((subject_of_log(self, it)?, at))).collect();
         paired(&self.graph.lookups.logs_by_subject, &subjects, id).iter().filter_map(|(_, at)| self.logs.get(*at))
     }
@@ -139,7 +139,7 @@ impl Cluster {
     }
 
     /// Whether the text has logs of an object's namespace that were fetched in bulk. They show whether ready pods work.
-    pub(crate) fn has_collected_logs(&self, near: &ObjectRef) -> bool {
+    pub fn has_collected_logs(&self, near: &ObjectRef) -> bool {
         let namespaces = self.graph.lookups.namespaces_of_collected_logs.get_or_init(|| {
             let logs = self.log_texts.iter().filter(|log| self.provenance.is_collected(log.span));
             logs.map(|log| self.log_namespace(log).map(str::to_owned)).collect()
@@ -148,14 +148,14 @@ impl Cluster {
     }
 
     /// The nodes outside the control plane that are cordoned or have a taint.
-    pub(crate) fn closed_workers(&self) -> impl Iterator<Item = &Node> {
+    pub fn closed_workers(&self) -> impl Iterator<Item = &Node> {
         let is_closed = |node: &&Node| !node.is_control_plane() && (node.is_cordoned() || node.taints.iter().flatten().next().is_some());
         let names = || self.nodes.values().filter(is_closed).map(|node| node.id.name.clone()).collect();
         self.graph.lookups.closed_workers.get_or_init(names).iter().filter_map(|name| self.nodes.get(name))
     }
 
     /// The logs in the same text as a line.
-    pub(crate) fn log_texts_beside(&self, line: Span) -> impl Iterator<Item = &LogText> {
+    pub fn log_texts_beside(&self, line: Span) -> impl Iterator<Item = &LogText> {
         let text = self.provenance.timing.text_of(line.source);
         let places = (text.start().0..=text.end().0).flat_map(|source| self.log_places(SourceId(source)));
         places.filter_map(|at| self.log_texts.get(*at))
@@ -167,24 +167,24 @@ impl Cluster {
     }
 
     /// The log that has this line.
-    pub(crate) fn log_around(&self, line: Span) -> Option<&LogText> {
+    pub fn log_around(&self, line: Span) -> Option<&LogText> {
         let places = self.log_places(line.source);
         let after = places.partition_point(|at| self.log_texts.get(*at).is_some_and(|log| log.span.start <= line.start));
         self.log_texts.get(*places.get(after.checked_sub(1)?)?).filter(|log| log.contains_line(line))
     }
 
-    pub(crate) fn log_namespace<'a>(&'a self, log: &'a LogText) -> Option<&'a str> {
+    pub fn log_namespace<'a>(&'a self, log: &'a LogText) -> Option<&'a str> {
         let of_lines = || self.logs_named(log.name.as_deref()?).find(|fact| log.contains_line(fact.span))?.namespace.as_deref();
         log.namespace.as_deref().or_else(of_lines)
     }
 
     /// Pods of the same name may exist in several namespaces.
-    pub(crate) fn may_share_namespace(&self, log: &LogText, object: &ObjectRef) -> bool {
+    pub fn may_share_namespace(&self, log: &LogText, object: &ObjectRef) -> bool {
         self.log_namespace(log).zip(object.namespace.as_deref()).is_none_or(|(own, other)| own == other)
     }
 
     /// The pod with a name. Without a namespace, it is the first in any.
-    pub(crate) fn pod_named(&self, namespace: Option<&str>, name: &str) -> Option<&Pod> {
+    pub fn pod_named(&self, namespace: Option<&str>, name: &str) -> Option<&Pod> {
         if namespace.is_some() {
             return self.pods_starting(namespace, name).next().filter(|pod| pod.id.name == name);
         }
@@ -192,18 +192,18 @@ impl Cluster {
     }
 
     /// The pods with an IP address, in order.
-    pub(crate) fn pods_with_ip<'a>(&'a self, ip: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub fn pods_with_ip<'a>(&'a self, ip: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         let key = |at: usize| self.pods.nth(at)?.1.ip.as_ref().map(|it| it.value.as_str());
         self.pods_at(matching(&self.graph.lookups.pods_by_ip, self.pods.len(), &key, &Some(ip)))
     }
 
     /// The pods of a namespace whose name begins with `prefix`, in order.
-    pub(crate) fn pods_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub fn pods_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.pods.part(&|id| by_namespace_and_prefix(id, namespace, prefix)).map(|(_, pod)| pod)
     }
 
     /// Like [`Self::pods_starting`], among the noteworthy pods.
-    pub(crate) fn noteworthy_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub fn noteworthy_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         let place = |at: &usize| match self.pods.nth(*at) {
             Some((id, _)) => by_namespace_and_prefix(id, namespace, prefix),
             None => Ordering::Less,
@@ -212,25 +212,20 @@ impl Cluster {
     }
 
     /// Like [`Self::pods_starting`], for another kind.
-    pub(crate) fn others_starting<'a>(
-        &'a self,
-        kind: &Kind,
-        namespace: Option<&str>,
-        prefix: &str,
-    ) -> impl Iterator<Item = &'a Other> + use<'a> {
+    pub fn others_starting<'a>(&'a self, kind: &Kind, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Other> + use<'a> {
         let place = |id: &ObjectRef| id.kind.cmp(kind).then_with(|| by_namespace_and_prefix(id, namespace, prefix));
         self.others.part(&place).map(|(_, other)| other)
     }
 
     /// The pods of all namespaces whose name begins with `prefix`, by name.
-    pub(crate) fn pods_anywhere_starting<'a>(&'a self, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub fn pods_anywhere_starting<'a>(&'a self, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         let name = |at: usize| self.pods.nth(at).map_or("", |(id, _)| id.name.as_str());
         let by_name = self.graph.lookups.pods_by_name.get_or_init(|| sorted((0..self.pods.len()).collect(), &name));
         self.pods_at(equal_range(by_name, |at| by_prefix(name(*at), prefix)))
     }
 
     /// The pods of a namespace whose name or owner begins with `prefix`, in order. All pods of a workload with that name are among them.
-    pub(crate) fn pods_related<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub fn pods_related<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         let key =
             |at: usize| self.pods.nth(at).and_then(|(id, pod)| Some((id.namespace.as_deref(), pod.owner.as_ref()?.value.name.as_str())));
         let renamed = self.graph.lookups.pods_by_owner.get_or_init(|| {
@@ -264,19 +259,19 @@ impl Cluster {
     }
 
     /// Whether there are nodes, and each is known not to be Ready.
-    pub(crate) fn has_no_ready_node(&self) -> bool {
+    pub fn has_no_ready_node(&self) -> bool {
         let scan = || !self.nodes.is_empty() && self.nodes.values().all(|node| node.is_ready() == Some(false));
         *self.graph.lookups.has_no_ready_node.get_or_init(scan)
     }
 
     /// Whether all nodes that show their image belong to EKS Auto Mode; `None` if none shows it.
-    pub(crate) fn is_eks_auto_mode(&self) -> Option<bool> {
+    pub fn is_eks_auto_mode(&self) -> Option<bool> {
         let scan = || self.nodes.values().filter_map(|node| node.os_image.as_ref()).map(|image| image.value.contains("EKS Auto")).min();
         *self.graph.lookups.is_eks_auto_mode.get_or_init(scan)
     }
 
     /// By `kubectl top nodes`: true if every node is short of CPU or memory, and false if one has plenty of both.
-    pub(crate) fn are_nodes_busy(&self) -> Option<bool> {
+    pub fn are_nodes_busy(&self) -> Option<bool> {
         let percent = |node: &Node, field: &str| node.fields.get(field)?.value.trim_end_matches('%').parse::<u32>().ok();
         let usage = |node: &Node| Some(percent(node, "usage.CPU%")?.max(percent(node, "usage.MEMORY%")?));
         let scan = || {
@@ -288,7 +283,7 @@ impl Cluster {
     }
 
     /// The name of the `NetworkPolicy` that allows a pod no egress at all.
-    pub(crate) fn policy_denying_egress(&self, pod: &ObjectRef) -> Option<&str> {
+    pub fn policy_denying_egress(&self, pod: &ObjectRef) -> Option<&str> {
         Policies::all(self).next()?;
         let scan = || {
             let policies = Policies::new(self);
@@ -303,12 +298,12 @@ impl Cluster {
     }
 
     /// Whether a pod shows when it was created.
-    pub(crate) fn has_dated_pod(&self) -> bool {
+    pub fn has_dated_pod(&self) -> bool {
         *self.graph.lookups.has_dated_pod.get_or_init(|| self.pods.values().any(|pod| pod.created.is_some()))
     }
 
     /// The namespaces of all objects.
-    pub(crate) fn namespaces(&self) -> BTreeSet<&str> {
+    pub fn namespaces(&self) -> BTreeSet<&str> {
         // Pods are sorted by namespace, so the first of each is enough.
         let count = |first: &ObjectRef| self.pods.part(&|id| id.namespace.cmp(&first.namespace)).len();
         let next = |at: &usize| Some(at + count(self.pods.nth(*at)?.0).max(1));
@@ -317,7 +312,7 @@ impl Cluster {
     }
 
     /// Whether a pod has one of these roles.
-    pub(crate) fn has_role(&self, wanted: impl Fn(Role) -> bool) -> bool {
+    pub fn has_role(&self, wanted: impl Fn(Role) -> bool) -> bool {
         self.of_role.keys().copied().any(wanted)
     }
 
@@ -339,7 +334,7 @@ impl Cluster {
     }
 
     /// The `EndpointSlices` of a Service, in order.
-    pub(crate) fn slices_of<'a>(&'a self, service: &ObjectRef) -> impl Iterator<Item = &'a Other> + use<'a> {
+    pub fn slices_of<'a>(&'a self, service: &ObjectRef) -> impl Iterator<Item = &'a Other> + use<'a> {
         let slices = || self.others.values().enumerate().filter(|(_, it)| it.id.kind == Kind::EndpointSlice);
         let services = || slices().map(|(at, it)| (it.service_behind(), at)).collect();
         paired(&self.graph.lookups.slices_by_service, &services, service).iter().filter_map(|(_, at)| Some(self.others.nth(*at)?.1))

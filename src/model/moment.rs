@@ -66,7 +66,7 @@ pub struct Moment {
     pub message: String,
     pub span: Span,
     /// Whether the moment only marks the start of a healthy state. Objects with no other moments are left out.
-    pub still: bool,
+    pub(crate) still: bool,
 }
 
 impl Moment {

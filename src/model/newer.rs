@@ -16,11 +16,11 @@ use crate::model::pod::Pod;
 const MAX_REPAIR_SECS: i64 = DAY_SECS;
 
 /// The `resourceVersion` of each object, by the line with its name, in the order of the text.
-pub(crate) type Versions = Vec<(Span, u64)>;
+pub type Versions = Vec<(Span, u64)>;
 
 /// What one output shows of an object's course in time.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Dates {
+pub struct Dates {
     version: Option<u64>,
     /// Whether its name is generated, and so belongs to this object alone.
     is_unique: bool,
@@ -33,21 +33,21 @@ pub(crate) struct Dates {
     /// The last start or exit of a container, and the last change of a condition.
     changes: [Option<Stamp>; 2],
     /// The newest time in its output. That is only a lower bound, so it is left out where the order of the text is known.
-    pub printed: Option<Stamp>,
+    pub(crate) printed: Option<Stamp>,
 }
 
 impl Dates {
-    pub(crate) fn of_object(lines: &[Span], versions: &Versions) -> Self {
+    pub fn of_object(lines: &[Span], versions: &Versions) -> Self {
         let version_at = |line: &Span| Some(versions.get(versions.binary_search_by_key(line, |(own, _)| *own).ok()?)?.1);
         Self { version: lines.iter().filter_map(version_at).max(), ..Self::default() }
     }
 
-    pub(crate) fn of_node(node: &Node, versions: &Versions) -> Self {
+    pub fn of_node(node: &Node, versions: &Versions) -> Self {
         let changed = node.conditions.values().filter_map(|condition| condition.value.since).max();
         Self { changes: [None, changed], ..Self::of_object(&node.sightings, versions) }
     }
 
-    pub(crate) fn of_pod(pod: &Pod, versions: &Versions) -> Self {
+    pub fn of_pod(pod: &Pod, versions: &Versions) -> Self {
         let (age, restarts) = (pod.printed_age_secs(), pod.restarts.as_ref().map(|restarts| restarts.value));
         let last_exit = pod.containers.iter().filter_map(|container| Some(container.last_finished.as_ref()?.value)).max();
         let last_start = pod.containers.iter().filter_map(|container| Some(container.started.as_ref()?.value)).max();
@@ -79,7 +79,7 @@ impl Dates {
 
 /// What the common objects say about a first and a second output.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Signs {
+pub struct Signs {
     /// How many more objects show the first output as newer, by each sign. The most reliable sign comes first.
     by_version: i64,
     by_age: i64,
@@ -89,11 +89,11 @@ pub(crate) struct Signs {
     min_secs: i64,
     max_secs: Option<i64>,
     /// Whether both show a pod with a generated name, and so are of one cluster and namespace.
-    pub has_common_pod: bool,
+    pub(crate) has_common_pod: bool,
 }
 
 impl Signs {
-    pub(crate) fn add(&mut self, first: &Dates, second: &Dates) {
+    pub fn add(&mut self, first: &Dates, second: &Dates) {
         let by_restarts = known(first.restarts, second.restarts).then(known(first.secs_since_restart, second.secs_since_restart));
         let by_age = if first.is_unique { known(first.age, second.age).then(by_restarts) } else { Ordering::Equal };
         let by_changes = known(first.changes[0], second.changes[0]).then(known(first.changes[1], second.changes[1]));
@@ -115,7 +115,7 @@ impl Signs {
     }
 
     /// `Greater` if the first output is newer, and `Equal` if nothing shows the order.
-    pub(crate) fn order(&self) -> Ordering {
+    pub fn order(&self) -> Ordering {
         self.order_by_objects().then(self.by_output.cmp(&0))
     }
 
@@ -124,7 +124,7 @@ impl Signs {
         (self.by_version, self.by_age, self.by_changes).cmp(&(0, 0, 0))
     }
 
-    pub(crate) fn is_by_ages(&self) -> bool {
+    pub fn is_by_ages(&self) -> bool {
         self.by_version == 0 && self.by_age != 0
     }
 
@@ -140,6 +140,6 @@ impl Signs {
 }
 
 /// Compares two values if both are known.
-pub(crate) fn known<T: Ord>(one: Option<T>, other: Option<T>) -> Ordering {
+pub fn known<T: Ord>(one: Option<T>, other: Option<T>) -> Ordering {
     one.zip(other).map_or(Ordering::Equal, |(one, other)| one.cmp(&other))
 }

@@ -41,7 +41,7 @@ pub struct Node {
     /// Other fields, by path: `status.allocatable.memory`, `spec.podCIDR`.
     pub fields: Map<String, Seen<String>>,
     /// The pods that its description lists.
-    pub pods: Vec<Seen<ObjectRef>>,
+    pub(crate) pods: Vec<Seen<ObjectRef>>,
     /// Every place that shows it, in order.
     pub sightings: Vec<Span>,
 }
@@ -78,11 +78,11 @@ impl Node {
     }
 
     /// Whether it is marked as unschedulable.
-    pub(crate) fn is_cordoned(&self) -> bool {
+    pub fn is_cordoned(&self) -> bool {
         self.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"))
     }
 
-    pub(crate) fn has_pressure(&self) -> bool {
+    pub fn has_pressure(&self) -> bool {
         self.conditions.iter().any(|(name, condition)| name.ends_with("Pressure") && condition.value.status == "True")
     }
 

@@ -25,7 +25,7 @@ pub enum Trouble {
 }
 
 /// Whether a node has stopped reporting.
-pub(crate) fn is_silent(cluster: &Cluster, node: &Node) -> bool {
+pub fn is_silent(cluster: &Cluster, node: &Node) -> bool {
     matches!(node_trouble(cluster, node), Some((Trouble::Silent, _)))
 }
 
@@ -98,6 +98,6 @@ pub fn failing_agent<'a>(cluster: &'a Cluster, node: &'a Node) -> Option<&'a Pod
 }
 
 /// Whether a pod is failing, as opposed to not being ready yet.
-pub fn is_failing(pod: &Pod) -> bool {
+pub(crate) fn is_failing(pod: &Pod) -> bool {
     pod.state().is_failing()
 }

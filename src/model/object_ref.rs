@@ -10,9 +10,9 @@ use crate::model::identity::WorkloadId;
 /// The placeholder for a pod whose name was not copied, as in the usage of kubectl (`kubectl logs POD`). Real names have no capitals.
 pub const POD: &str = "POD";
 /// The placeholder for the name of a node that no output shows. Users must complete commands that contain it.
-pub(crate) const NODE: &str = "NODE";
+pub const NODE: &str = "NODE";
 /// The same for a container.
-pub(crate) const CONTAINER_NAME: &str = "CONTAINER";
+pub const CONTAINER_NAME: &str = "CONTAINER";
 /// The same for every other object.
 pub const NAME: &str = "NAME";
 
@@ -26,12 +26,13 @@ pub struct ObjectRef {
 }
 
 /// Whether a word of a command stands for a value that the user must fill in: `POD` or `<pod>`.
-pub(crate) fn is_placeholder(word: &str) -> bool {
+pub fn is_placeholder(word: &str) -> bool {
     word.starts_with('<') || (word.len() > 2 && word.chars().all(|letter| letter.is_ascii_uppercase() || letter == '_'))
 }
 
 impl ObjectRef {
-    pub(crate) fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
+    #[doc(hidden)]
+    pub fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
         Self { kind: self.kind.clone(), name: rename(&self.name), namespace: self.namespace.as_deref().map(rename) }
     }
 
@@ -51,12 +52,14 @@ impl ObjectRef {
     }
 
     /// Its namespace, or its name if it is one.
-    pub(crate) fn home(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn home(&self) -> Option<&str> {
         if self.kind == Kind::Namespace { Some(&self.name) } else { self.namespace.as_deref() }
     }
 
     /// Whether the namespaces of two objects are equal, or one is unknown.
-    pub(crate) fn may_share_namespace(&self, other: &Self) -> bool {
+    #[doc(hidden)]
+    pub fn may_share_namespace(&self, other: &Self) -> bool {
         self.namespace.is_none() || other.namespace.is_none() || self.namespace == other.namespace
     }
 

@@ -59,7 +59,7 @@ const ARROW: &str = "arrow";
 
 impl PartId {
     /// The same part, if its objects have other names.
-    pub(crate) fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
+    pub fn renamed(&self, rename: &mut dyn FnMut(&str) -> String) -> Self {
         let mut part = self.clone();
         match &mut part {
             Self::Node(name) | Self::Section { of: name, .. } | Self::Component { node: name, .. } | Self::Group { name, .. } => {
@@ -72,27 +72,27 @@ impl PartId {
     }
 
     /// `node` is empty for a product that is not drawn on a node.
-    pub(crate) fn component(product: &str, node: &str) -> Self {
+    pub fn component(product: &str, node: &str) -> Self {
         Self::Component { product: product.to_owned(), node: node.to_owned() }
     }
 
     /// The references from one object to another, which the map draws as an arrow.
-    pub(crate) fn arrow(from: &ObjectRef, to: &ObjectRef) -> Self {
+    pub fn arrow(from: &ObjectRef, to: &ObjectRef) -> Self {
         let word = |id: &ObjectRef| format!("{}:{}", id.kind.name(), ObjectRef::path(id.namespace.as_deref(), &id.name));
         Self::Group { by: ARROW.to_owned(), name: format!("{}>{}", word(from), word(to)) }
     }
 
-    pub(crate) fn is_arrow(&self) -> bool {
+    pub fn is_arrow(&self) -> bool {
         matches!(self, Self::Group { by, .. } if by == ARROW)
     }
 
     /// The lines from a Service to its pods. In a list of parts, it says that the pods of the list are behind this Service.
-    pub(crate) fn backends(service: &ObjectRef) -> Self {
+    pub fn backends(service: &ObjectRef) -> Self {
         Self::Group { by: "backends".to_owned(), name: service.name.clone() }
     }
 
     /// In a list of parts, it requests the picture of a few nodes with some of their pods.
-    pub(crate) fn pods_on_nodes() -> Self {
+    pub fn pods_on_nodes() -> Self {
         Self::Group { by: "pods-on-nodes".to_owned(), name: String::new() }
     }
 }

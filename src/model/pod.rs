@@ -88,7 +88,7 @@ pub struct Container {
     pub message: Option<Seen<String>>,
     pub ready: Option<Seen<bool>>,
     /// Whether it has passed its startup probe, if known.
-    pub up: Option<bool>,
+    pub(crate) up: Option<bool>,
     /// When the current state began.
     pub started: Option<Seen<Stamp>>,
     /// The reason of the last termination, such as `OOMKilled`.
@@ -100,7 +100,7 @@ pub struct Container {
     /// The exit code of the last termination.
     pub exit_code: Option<Seen<i64>>,
     /// The signal that ended it.
-    pub signal: Option<Seen<i64>>,
+    pub(crate) signal: Option<Seen<i64>>,
     /// Restarts of this container.
     pub restarts: Option<Seen<u64>>,
     /// Mounted volumes with their paths.
@@ -133,7 +133,7 @@ pub struct Mount {
 }
 
 /// Whether a mount path is one at which Kubernetes or a cloud adds a token to every container.
-pub(crate) fn is_token_path(path: &str) -> bool {
+pub fn is_token_path(path: &str) -> bool {
     path.starts_with("/var/run/secrets/")
 }
 
@@ -145,10 +145,10 @@ pub const BACK_OFF_CAP_SECS: i64 = 300;
 pub(crate) const LAST_STARTED: &str = "lastState.startedAt";
 /// The field of a container with the memory limit in its status, if a resize has not changed that to the one in its spec yet.
 pub(crate) const APPLIED_MEMORY_LIMIT: &str = "resources.applied.memory";
-pub(crate) const MEMORY_LIMIT: &str = "resources.limits.memory";
+pub const MEMORY_LIMIT: &str = "resources.limits.memory";
 
 /// The field of a pod whose description has an `Events` line.
-pub(crate) const SHOWS_EVENTS: &str = "eventsAreShown";
+pub const SHOWS_EVENTS: &str = "eventsAreShown";
 
 /// The field of a restarted pod whose phase is final. Its STATUS looks the same between two restarts.
 pub(crate) const ENDED: &str = "phaseIsFinal";
@@ -156,12 +156,12 @@ pub(crate) const ENDED: &str = "phaseIsFinal";
 pub(crate) const GATES_MET: &str = "readinessGatesMet";
 
 impl Container {
-    pub(crate) fn has_run(&self) -> bool {
+    pub fn has_run(&self) -> bool {
         self.exit_code.is_some() || self.state.as_ref().is_some_and(|state| state.value != "Waiting")
     }
 
     /// How many seconds its previous run lasted.
-    pub(crate) fn last_run_secs(&self) -> Option<i64> {
+    pub fn last_run_secs(&self) -> Option<i64> {
         // A container that could not start has a start in 1970.
         let started = Stamp::parse(&self.fields.get(LAST_STARTED)?.value)?.0;
         Some(if started == 0 { 0 } else { self.last_finished.as_ref()?.value.0 - started })
@@ -169,25 +169,25 @@ impl Container {
 }
 
 /// The owner of a pod, and the hash with which a StatefulSet or DaemonSet labels its revision. Such pods declare the same.
-pub(crate) type PodRevision = (ObjectRef, Option<String>);
+pub type PodRevision = (ObjectRef, Option<String>);
 
 impl Pod {
-    pub(crate) fn revision(&self) -> Option<PodRevision> {
+    pub fn revision(&self) -> Option<PodRevision> {
         Some((self.owner.as_ref()?.value.clone(), self.labels.get("controller-revision-hash").cloned()))
     }
 
     /// The memory limit in force for a container: the one in its status, else in its spec, else that of the whole pod.
-    pub(crate) fn memory_limit<'a>(&'a self, container: &'a Container) -> Option<&'a Seen<String>> {
+    pub fn memory_limit<'a>(&'a self, container: &'a Container) -> Option<&'a Seen<String>> {
         container.fields.get(APPLIED_MEMORY_LIMIT).or_else(|| container.fields.get(MEMORY_LIMIT)).or_else(|| self.fields.get(MEMORY_LIMIT))
     }
 
     /// Why the kubelet has stopped or rejected the pod. kubectl prints a container's state in its place, if there is one.
-    pub(crate) fn stated_reason(&self) -> Option<&str> {
+    pub fn stated_reason(&self) -> Option<&str> {
         self.fields.derived("reason").map(|reason| reason.value.as_str()).filter(|reason| PodState::of(reason).is_final())
     }
 
     /// Whether an init container keeps the others from starting. A sidecar that fails later has the same STATUS.
-    pub(crate) fn is_blocked_by_init(&self) -> bool {
+    pub fn is_blocked_by_init(&self) -> bool {
         let is_initialized = self.conditions.get("Initialized").is_some_and(|condition| condition.value.status == "True");
         let has_sidecar = self.containers.iter().any(|container| container.sidecar);
         self.status.as_ref().is_some_and(|status| status.value.starts_with("Init:")) && !(has_sidecar && is_initialized)
@@ -200,17 +200,17 @@ impl Pod {
     }
 
     /// Whether counts of ready pods leave it out: it has finished, or is the pod of a Job that succeeded after a restart.
-    pub(crate) fn is_done(&self) -> bool {
+    pub fn is_done(&self) -> bool {
         let is_agent = self.component.as_ref().is_some_and(|component| component.placement != Placement::Replicas);
         self.has_finished() || self.is_completed() && !is_agent
     }
 
     /// Whether its containers have exited with code 0, permanently or until the kubelet restarts them.
-    pub(crate) fn is_completed(&self) -> bool {
+    pub fn is_completed(&self) -> bool {
         self.status.as_ref().is_some_and(|status| status.value == "Completed")
     }
 
-    pub(crate) fn node_name(&self) -> Option<&str> {
+    pub fn node_name(&self) -> Option<&str> {
         self.node.as_ref().map(|node| node.value.as_str())
     }
 
@@ -224,11 +224,11 @@ impl Pod {
         }
     }
 
-    pub(crate) fn state(&self) -> PodState {
+    pub fn state(&self) -> PodState {
         self.status.as_ref().map_or(PodState::Other, |status| PodState::of(&status.value))
     }
 
-    pub(crate) fn has_restarted(&self) -> bool {
+    pub fn has_restarted(&self) -> bool {
         self.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 0)
     }
 
@@ -261,7 +261,7 @@ impl Pod {
     }
 
     /// The line that shows that one of its readiness gates is not met.
-    pub(crate) fn unmet_readiness_gate(&self) -> Option<Span> {
+    pub fn unmet_readiness_gate(&self) -> Option<Span> {
         if let Some(gates) = self.fields.derived(GATES_MET) {
             return gates.value.split_once('/').filter(|(met, all)| met != all).map(|_| gates.span);
         }
@@ -269,7 +269,7 @@ impl Pod {
     }
 
     /// Its age if a table prints it. An age that was computed from timestamps is only a lower bound.
-    pub(crate) fn printed_age_secs(&self) -> Option<i64> {
+    pub fn printed_age_secs(&self) -> Option<i64> {
         self.age_secs.as_ref().filter(|age| self.created.as_ref().is_none_or(|it| it.span != age.span)).map(|it| it.value)
     }
 

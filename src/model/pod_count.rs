@@ -6,7 +6,7 @@ use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct PodCount {
+pub struct PodCount {
     /// Those with a state. A pod that only an event or a log names does not count.
     pub total: usize,
     pub ready: usize,
@@ -15,7 +15,7 @@ pub(crate) struct PodCount {
 }
 
 impl PodCount {
-    pub(crate) fn new(cluster: &Cluster) -> Self {
+    pub fn new(cluster: &Cluster) -> Self {
         let has_state = |pod: &Pod| pod.status.is_some() || pod.is_ready().is_some();
         let (mut count, mut are_all_placed) = (Self::default(), true);
         for pod in cluster.pods.values().filter(|pod| has_state(pod)) {

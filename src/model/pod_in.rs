@@ -19,7 +19,7 @@ pub fn pod_in(text: &str) -> Option<ObjectRef> {
 }
 
 /// The object from the fields of a controller's log line, which the parser puts before the message: `[Backup shop/nightly] …`.
-pub(crate) fn reconciled_in(message: &str) -> Option<ObjectRef> {
+pub fn reconciled_in(message: &str) -> Option<ObjectRef> {
     let (kind, path) = message.strip_prefix('[')?.split_once("] ")?.0.split_once(' ')?;
     let (namespace, name) = path.split_once('/')?;
     let is_kind = kind.starts_with(|c: char| c.is_ascii_uppercase()) && kind.bytes().all(|it| it.is_ascii_alphanumeric());

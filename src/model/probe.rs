@@ -2,7 +2,7 @@
 
 /// Times are in seconds. A line that was cut lacks the last numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct ProbeTiming {
+pub struct ProbeTiming {
     pub delay: Option<i32>,
     pub timeout: Option<i32>,
     pub period: Option<i32>,
@@ -12,7 +12,7 @@ pub(crate) struct ProbeTiming {
 
 impl ProbeTiming {
     /// kubectl 1.37 prints the API's names for the two thresholds.
-    pub(crate) fn parse(printed: &str) -> Self {
+    pub fn parse(printed: &str) -> Self {
         // From the end, because the command of an exec probe can have the same words.
         let number = |label: &str| printed.rsplit(' ').find_map(|word| word.strip_prefix(label)?.trim_end_matches('s').parse().ok());
         Self {
@@ -26,6 +26,6 @@ impl ProbeTiming {
 }
 
 /// A printed probe up to its period.
-pub(crate) fn without_thresholds(printed: &str) -> &str {
+pub fn without_thresholds(printed: &str) -> &str {
     [" #success", " successThreshold"].iter().find_map(|label| printed.split_once(label)).map_or(printed, |(start, _)| start)
 }

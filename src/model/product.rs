@@ -13,7 +13,7 @@ pub struct Product {
     /// How it is deployed.
     pub placement: Placement,
     /// Pod-name prefixes; a pod matches if its name is the prefix or continues with `-`.
-    pub prefixes: Vec<&'static str>,
+    pub(crate) prefixes: Vec<&'static str>,
     /// Its own namespaces.
     pub namespaces: Vec<&'static str>,
     /// Names of its images (last path part, without tag).

@@ -91,7 +91,7 @@ fn first_word(name: &str) -> u128 {
 }
 
 /// The first product with that image whose pods are not static. Static ones do not count, because users run their own etcd and haproxy.
-pub fn by_image(image: &str) -> Option<&'static Product> {
+pub(crate) fn by_image(image: &str) -> Option<&'static Product> {
     of(catalogue().images.get(image))
 }
 

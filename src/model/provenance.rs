@@ -25,62 +25,62 @@ use crate::parse::formats::alerts::Alert;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Provenance {
     /// Sorted by start.
-    pub(crate) origins: Vec<Origin>,
-    pub(crate) timing: Timing,
+    pub origins: Vec<Origin>,
+    pub timing: Timing,
     /// Sorted by first line.
-    pub(crate) series: Vec<Series>,
+    pub series: Vec<Series>,
     /// The last requests in each log, sorted by the pod's name.
-    pub(crate) traffic: Vec<Traffic>,
-    pub(crate) versions: Versions,
-    pub(crate) stalls: Vec<Stall>,
-    pub(crate) directories: Vec<Directory>,
+    pub traffic: Vec<Traffic>,
+    pub versions: Versions,
+    pub stalls: Vec<Stall>,
+    pub directories: Vec<Directory>,
     /// The processes that listen on the ports of a host.
-    pub(crate) port_holders: Vec<(u16, Seen<String>)>,
+    pub port_holders: Vec<(u16, Seen<String>)>,
     /// The revisions that `rollout history` has printed, with their numbers, sorted by workload and number.
-    pub(crate) revisions: Vec<(i64, Spec)>,
-    pub(crate) cautions: Cautions,
-    pub(crate) client: Client,
-    pub(crate) alerts: Vec<Alert>,
+    pub revisions: Vec<(i64, Spec)>,
+    pub cautions: Cautions,
+    pub client: Client,
+    pub alerts: Vec<Alert>,
     /// The namespace to which the user has limited the diagnosis.
-    pub(crate) chosen_namespace: Option<String>,
+    pub chosen_namespace: Option<String>,
     /// The oldest first. Empty for one moment.
-    pub(crate) earlier: Vec<EarlierState>,
+    pub earlier: Vec<EarlierState>,
     /// By the lines of each log.
-    pub(crate) activity: BTreeMap<Span, Activity>,
+    pub activity: BTreeMap<Span, Activity>,
     /// What the user chose to give and no format reads, in the order of the text.
-    pub(crate) unjudged: Vec<Unjudged>,
+    pub unjudged: Vec<Unjudged>,
     /// For each object that has failed again after a recovery, whether each output shows it as healthy, the oldest first.
-    pub(crate) relapses: BTreeMap<ObjectRef, Vec<bool>>,
+    pub relapses: BTreeMap<ObjectRef, Vec<bool>>,
     /// Whether someone else has shared a part of the text.
-    pub(crate) is_received: bool,
+    pub is_received: bool,
     /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
-    pub(crate) intended: Option<Box<(Cluster, BTreeSet<ObjectRef>)>>,
+    pub intended: Option<Box<(Cluster, BTreeSet<ObjectRef>)>>,
     /// The first and last lines of the log facts whose pod is a guess.
-    pub(crate) guessed: BTreeSet<Span>,
+    pub guessed: BTreeSet<Span>,
     /// The systemd units whose state the text shows.
-    pub(crate) units: Vec<Unit>,
+    pub units: Vec<Unit>,
     /// The events whose UID is that of an earlier object with the same name, sorted.
-    pub(crate) events_of_predecessors: Vec<Span>,
+    pub events_of_predecessors: Vec<Span>,
     /// Number of lines inside objects and tables that could not be read.
-    pub(crate) unread_lines: usize,
+    pub unread_lines: usize,
     /// For the link of one incident, the number of pods in the sender's text.
-    pub(crate) pods_of_sender: Option<usize>,
+    pub pods_of_sender: Option<usize>,
     /// The same for namespaces, which titles name if there are several. 0 if it is not known.
-    pub(crate) namespaces_of_sender: u64,
-    pub(crate) remarks: Remarks,
+    pub namespaces_of_sender: u64,
+    pub remarks: Remarks,
     /// The messages that only the second pass over a small paste has found.
-    pub(crate) recovered: Vec<Seen<String>>,
+    pub recovered: Vec<Seen<String>>,
     /// The charts and overlays in the input, which were not read.
-    pub(crate) unrendered: Vec<Unrendered>,
+    pub unrendered: Vec<Unrendered>,
     /// Whether the cluster is what one root of a Kustomization declares.
-    pub(crate) is_kustomization: bool,
+    pub is_kustomization: bool,
     /// Whether the cluster is the rest of an input that has such roots.
     pub(crate) is_beside_kustomizations: bool,
 }
 
 /// A pod's tasks keep starting, and no longer finish.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Stall {
+pub struct Stall {
     pub pod: ObjectRef,
     /// The start and the end of each of the last tasks that finished.
     pub finished: Vec<Span>,
@@ -90,7 +90,7 @@ pub(crate) struct Stall {
 
 /// What `ls` has printed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Directory {
+pub struct Directory {
     /// `None` on a host.
     pub pod: Option<ObjectRef>,
     /// Absolute, without a slash at the end.
@@ -100,22 +100,22 @@ pub(crate) struct Directory {
 
 /// The cluster before newer outputs replaced a part of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct EarlierState {
+pub struct EarlierState {
     pub cluster: Cluster,
     /// For each output, by its source and first line, whether it was printed afterwards.
-    pub outputs: BTreeMap<(SourceId, u32), bool>,
+    pub(crate) outputs: BTreeMap<(SourceId, u32), bool>,
 }
 
 impl EarlierState {
     /// Whether a line was printed after this state.
-    pub(crate) fn precedes(&self, line: Span) -> bool {
+    pub fn precedes(&self, line: Span) -> bool {
         self.outputs.range((line.source, 0)..=(line.source, line.line)).next_back().is_some_and(|(_, is_later)| *is_later)
     }
 }
 
 /// The ordinary lines of one log. Probes and failed requests are not among them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Activity {
+pub struct Activity {
     pub lines: u32,
     /// The times of the first and the last one that is no request.
     pub period: Option<(Clock, Seen<Clock>)>,
@@ -125,7 +125,7 @@ pub(crate) struct Activity {
 
 /// The lines of a log that differ only in numbers and generated names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct LineKind {
+pub struct LineKind {
     pub template: u64,
     pub last: Span,
     /// Whether it recurs over time, unlike the messages with which a program starts.
@@ -134,20 +134,20 @@ pub(crate) struct LineKind {
 
 impl Cluster {
     /// Its earlier states, the oldest first, and then itself.
-    pub(crate) fn states(&self) -> impl Iterator<Item = &Self> {
+    pub fn states(&self) -> impl Iterator<Item = &Self> {
         self.provenance.earlier.iter().map(|state| &state.cluster).chain([self])
     }
 }
 
 /// Lines that show no fault, but make a command unsafe or useless.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Cautions {
+pub struct Cautions {
     /// The last command that selected another cluster.
-    pub last_switch: Option<Span>,
+    pub(crate) last_switch: Option<Span>,
     /// The last command that may have done so, or the last prompt of another host.
-    pub last_move: Option<Span>,
+    pub(crate) last_move: Option<Span>,
     /// Whether such a command lies between the name of a context and an output that has inherited it.
-    pub has_stale_context: bool,
+    pub(crate) has_stale_context: bool,
     /// A line about a migration, by the name of the pod that logged it; the name is empty if unknown.
     pub migrations: BTreeMap<String, Span>,
     /// The commands whose log was empty.
@@ -166,7 +166,7 @@ impl Cautions {
 
 /// A folder whose files become objects only when a program renders them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Unrendered {
+pub struct Unrendered {
     pub renderer: Renderer,
     /// The path, which begins with the name of the folder or archive that the user opened.
     pub folder: String,
@@ -175,14 +175,14 @@ pub(crate) struct Unrendered {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Renderer {
+pub enum Renderer {
     Helm,
     Kustomize,
 }
 
 /// The command or file that produced the lines from `start` up to the next origin.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Origin {
+pub struct Origin {
     pub start: Span,
     /// `command`, parsed.
     pub typed: CommandLine,
@@ -193,21 +193,21 @@ pub(crate) struct Origin {
     /// The host on which the command ran: the one after `ssh`, else the one in the prompt.
     pub host: Option<String>,
     /// Whether the command is visible, but not which cluster it used.
-    pub lacks_context: bool,
-    pub shell: Shell,
+    pub(crate) lacks_context: bool,
+    pub(crate) shell: Shell,
     /// Whether it is the log of a container's previous run.
     pub previous_run: bool,
     /// Whether a collector gathered it, so that nobody chose its lines.
     pub collected: bool,
     /// In a dump, the earliest time at which any of its logs can have been read.
-    pub dump_time: Option<Stamp>,
+    pub(crate) dump_time: Option<Stamp>,
 }
 
 /// How the lines of one log fact are spread over their log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Series {
+pub struct Series {
     /// The first line of the fact.
-    pub first: Span,
+    pub(crate) first: Span,
     /// Whether the lines carry a host name, as in a journal.
     pub from_journal: bool,
     /// How often the last message was repeated.
@@ -234,18 +234,18 @@ pub(crate) struct Series {
     /// The last lines of an ordinary message that was repeated until this one began.
     pub replaced_lines: Option<[Span; 3]>,
     /// If its reader has recognised it: the slots of the entry that its signature names.
-    pub values: Option<Vec<(&'static str, String)>>,
+    pub(crate) values: Option<Vec<(&'static str, String)>>,
 }
 
 /// How the page begins the name of a paste.
-pub(crate) const PASTE_NAME: Text = text!("Pasted text", "粘贴的文本");
+pub const PASTE_NAME: Text = text!("Pasted text", "粘贴的文本");
 /// The options with which Porthole's collectors fetch every log. The limit is needed because a single line can have any length, and
 /// the times because many programs print none.
-pub(crate) const COLLECTOR_LOG_OPTIONS: &str = "--timestamps --limit-bytes=1000000";
+pub const COLLECTOR_LOG_OPTIONS: &str = "--timestamps --limit-bytes=1000000";
 /// The options with which the plugin lists the other custom kinds. Their objects are large, so it requests smaller pages.
-pub(crate) const COLLECTOR_LIST_OPTIONS: &str = "--chunk-size=250 --show-managed-fields=false";
+pub const COLLECTOR_LIST_OPTIONS: &str = "--chunk-size=250 --show-managed-fields=false";
 /// The further options for the log of a ready container: enough for three stack traces, and nothing that is over.
-pub(crate) const RECENT_LOG_OPTIONS: [&str; 2] = ["--since=10m", "--tail=100"];
+pub const RECENT_LOG_OPTIONS: [&str; 2] = ["--since=10m", "--tail=100"];
 
 impl Origin {
     /// Whether it is a log that Porthole fetched itself, after it had listed the objects.
@@ -255,11 +255,11 @@ impl Origin {
 }
 
 impl Provenance {
-    pub(crate) fn is_of_predecessor(&self, event: Span) -> bool {
+    pub fn is_of_predecessor(&self, event: Span) -> bool {
         self.events_of_predecessors.binary_search(&event).is_ok()
     }
 
-    pub(crate) fn request_count(&self) -> RequestCount {
+    pub fn request_count(&self) -> RequestCount {
         RequestCount {
             total: self.traffic.iter().map(|log| log.total).sum(),
             server_errors: self.traffic.iter().map(|log| log.server_errors).sum(),
@@ -267,26 +267,26 @@ impl Provenance {
     }
 
     /// The origin of a line.
-    pub(crate) fn origin(&self, line: Span) -> Option<&Origin> {
+    pub fn origin(&self, line: Span) -> Option<&Origin> {
         self.origins.get(self.origin_index(line)?)
     }
 
-    pub(crate) fn is_of_previous_run(&self, line: Span) -> bool {
+    pub fn is_of_previous_run(&self, line: Span) -> bool {
         self.origin(line).is_some_and(|origin| origin.previous_run)
     }
 
     /// Whether a collector gathered a line, so that nobody chose it.
-    pub(crate) fn is_collected(&self, line: Span) -> bool {
+    pub fn is_collected(&self, line: Span) -> bool {
         self.origin(line).is_some_and(|it| it.collected)
     }
 
     /// The first lines of the unjudged outputs that decide whether a repair is confirmed. A shared text keeps a placeholder for each.
-    pub(crate) fn unjudged_answers(&self) -> impl Iterator<Item = Span> {
+    pub fn unjudged_answers(&self) -> impl Iterator<Item = Span> {
         self.unjudged.iter().filter(|_| !self.earlier.is_empty()).filter_map(|output| output.lines.first().copied())
     }
 
     /// The sources of the texts that one of Porthole's collectors wrote.
-    pub(crate) fn collections(&self) -> BTreeSet<SourceId> {
+    pub fn collections(&self) -> BTreeSet<SourceId> {
         let mut sources = BTreeSet::new();
         for origin in &self.origins {
             if origin.is_fetched_log() && !sources.contains(&origin.start.source) {
@@ -298,7 +298,7 @@ impl Provenance {
     }
 
     /// The origins that follow that of a line in the same text.
-    pub(crate) fn origins_after(&self, line: Span) -> impl Iterator<Item = &Origin> {
+    pub fn origins_after(&self, line: Span) -> impl Iterator<Item = &Origin> {
         let from = self.origin_index(line).map_or(self.origins.len(), |at| at + 1);
         self.origins.iter().skip(from).take_while(move |it| self.timing.are_in_one_text(it.start, line))
     }
@@ -309,7 +309,7 @@ impl Provenance {
     }
 
     /// The series of the log fact that begins at this line.
-    pub(crate) fn series(&self, first: Span) -> Option<&Series> {
+    pub fn series(&self, first: Span) -> Option<&Series> {
         self.series.get(self.series.binary_search_by_key(&first, |it| it.first).ok()?)
     }
 }

@@ -9,7 +9,7 @@ use crate::model::topology::Presence;
 
 impl Cluster {
     /// Whether a pod takes requests now; `None` if the text does not show that.
-    pub(crate) fn is_serving(&self, pod: &Pod) -> Option<bool> {
+    pub fn is_serving(&self, pod: &Pod) -> Option<bool> {
         if pod.is_over() || pod.is_completed() || pod.unmet_readiness_gate().is_some() || self.is_cut_off(pod) {
             return Some(false);
         }
@@ -17,7 +17,7 @@ impl Cluster {
     }
 
     /// Whether the node of a pod no longer reports on it.
-    pub(crate) fn is_cut_off(&self, pod: &Pod) -> bool {
+    pub fn is_cut_off(&self, pod: &Pod) -> bool {
         // The list itself proves that most of the control plane works, even on nodes that are not ready.
         let has_served_list = |node: &Node| {
             pod.component.as_ref().is_some_and(|component| component.role.is_control_plane())
@@ -28,7 +28,7 @@ impl Cluster {
     }
 
     /// A kubelet that only lacks the pod network still reports on its pods.
-    pub(crate) fn is_lost(&self, node: &Node) -> bool {
+    pub fn is_lost(&self, node: &Node) -> bool {
         node_trouble(self, node).is_some_and(|(trouble, _)| !matches!(trouble, Trouble::Network | Trouble::NetworkAgent))
     }
 
@@ -46,7 +46,7 @@ impl Cluster {
 
 impl Pod {
     /// [`Self::is_well`], but events can only show that a pod runs, and not that it is ready.
-    pub(crate) fn reported_as_well(&self) -> Option<bool> {
+    pub fn reported_as_well(&self) -> Option<bool> {
         let is_inferred = self.status.as_ref().is_some_and(|status| self.events.iter().any(|event| event.span == status.span));
         self.is_well().filter(|is_well| !(*is_well && is_inferred))
     }

@@ -34,7 +34,7 @@ const MAX_RELEASE_WORDS: usize = 3;
 /// The name decides first (the longest prefix wins), then a namespace that belongs to a product, then the first image. Each of these
 /// needs a second sign where another workload could have it by chance. A name that nothing confirms yields to the image, and to a part of
 /// the namespace's product. Static pods are recognised only in the control plane's namespaces, or if the namespace is unknown.
-pub fn recognise(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Option<Recognised> {
+pub(crate) fn recognise(namespace: Option<&str>, pod_name: &str, images: &[&str]) -> Option<Recognised> {
     let (of_image, of_namespace) = (|| by_image(pod_name, images), || by_namespace(namespace, pod_name, images));
     match by_name(namespace, pod_name, images) {
         Some(named) if named.certainty == Certainty::Certain || named.placement == Placement::Static => Some(named),
@@ -62,7 +62,7 @@ fn is_part_of(whole: &Recognised, pod_name: &str) -> bool {
 }
 
 /// The images of a pod, without those of its init containers.
-pub(crate) fn images_of(pod: &Pod) -> Vec<&str> {
+pub fn images_of(pod: &Pod) -> Vec<&str> {
     pod.containers
         .iter()
         .filter(|container| !container.init)
@@ -198,7 +198,7 @@ fn owns(product: &Product, namespace: Option<&str>) -> bool {
 }
 
 /// The last path part of an image reference, without tag and digest.
-pub(crate) fn base_name(image: &str) -> &str {
+pub fn base_name(image: &str) -> &str {
     let path = image.split('@').next().unwrap_or_default();
     let last = path.rsplit('/').next().unwrap_or_default();
     last.split(':').next().unwrap_or_default()

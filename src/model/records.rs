@@ -20,7 +20,7 @@ use crate::model::recognise::{base_name, images_of, recognise};
 include!(concat!(env!("OUT_DIR"), "/records.rs"));
 
 /// The lists in these rows are separated by spaces.
-pub(crate) struct Record {
+pub struct Record {
     /// `argocd`, or for a part `argocd/repo-server`.
     pub id: &'static str,
     pub name: &'static str,
@@ -63,7 +63,7 @@ fn index_applications(list: fn(&Application) -> &'static str) -> BTreeMap<&'stat
     index
 }
 
-pub(crate) struct CustomKind {
+pub struct CustomKind {
     pub name: &'static str,
     pub group: &'static str,
     pub product: &'static str,
@@ -71,40 +71,40 @@ pub(crate) struct CustomKind {
 }
 
 /// The records of all products.
-pub(crate) fn records() -> &'static [Record] {
+pub fn records() -> &'static [Record] {
     RECORDS
 }
 
-pub(crate) fn record(id: &str) -> Option<&'static Record> {
+pub fn record(id: &str) -> Option<&'static Record> {
     let product = id.split('/').next()?;
     let whole = equal_range(RECORDS, |record| record.id.cmp(product)).first()?;
     std::iter::once(whole).chain(whole.parts).find(|record| record.id == id)
 }
 
 /// The id of the record that names these workloads of a product. Standalone parts do not show that the product itself runs.
-pub(crate) fn naming_record(product: &str, records: impl IntoIterator<Item = Option<&'static Record>>) -> &str {
+pub fn naming_record(product: &str, records: impl IntoIterator<Item = Option<&'static Record>>) -> &str {
     let parts: Option<Vec<&Record>> = records.into_iter().map(|record| record.filter(|part| part.is_standalone)).collect();
     parts.and_then(|parts| parts.iter().map(|part| part.id).min()).unwrap_or(product)
 }
 
 /// The role that gives a product its icon and its place on the cluster level.
-pub(crate) fn drawn_role(id: &str) -> Option<Role> {
+pub fn drawn_role(id: &str) -> Option<Role> {
     record(id)?.drawn_as.or_else(|| Some(product(id)?.role))
 }
 
 /// The known kinds with a name, in any spelling. The name may end in the API group.
-pub(crate) fn custom_kinds(kind: &str) -> Vec<&'static CustomKind> {
+pub fn custom_kinds(kind: &str) -> Vec<&'static CustomKind> {
     let (stem, group) = (stem_of(kind), kind.split_once('.').map(|(_, group)| group));
     KINDS.iter().filter(|known| group.is_none_or(|group| group == known.group) && stem_of(known.name) == stem).collect()
 }
 
 impl Record {
     /// The id of its product.
-    pub(crate) fn product(&self) -> &'static str {
+    pub fn product(&self) -> &'static str {
         self.id.split('/').next().unwrap_or(self.id)
     }
 
-    pub(crate) fn talks_to(&self, peer: &str) -> bool {
+    pub fn talks_to(&self, peer: &str) -> bool {
         self.peers.split(' ').any(|own| own == peer)
     }
 
@@ -122,7 +122,7 @@ fn has_words(name: &str, words: &str) -> bool {
 
 impl Cluster {
     /// The record of what a pod or a workload runs.
-    pub(crate) fn record_of(&self, id: &ObjectRef) -> Option<&'static Record> {
+    pub fn record_of(&self, id: &ObjectRef) -> Option<&'static Record> {
         if let Some(pod) = self.pods.get(id) {
             return record_of_pod(pod);
         }
@@ -132,12 +132,12 @@ impl Cluster {
     }
 }
 
-pub(crate) fn record_of_pod(pod: &Pod) -> Option<&'static Record> {
+pub fn record_of_pod(pod: &Pod) -> Option<&'static Record> {
     of_recognised(pod.component.as_ref().map(|component| component.product.as_str()), &pod.id.name, &images_of(pod))
 }
 
 /// The record for the name of a pod or a workload.
-pub(crate) fn record_named(namespace: Option<&str>, name: &str, images: &[&str]) -> Option<&'static Record> {
+pub fn record_named(namespace: Option<&str>, name: &str, images: &[&str]) -> Option<&'static Record> {
     of_recognised(recognise(namespace, name, images).as_ref().map(|component| component.product.as_str()), name, images)
 }
 

@@ -10,7 +10,7 @@ const UNKNOWN_CONTEXT: &str = "some outputs may be from another context";
 const UNREAD_KINDS: &str = "custom kinds not read: ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Remarks {
+pub struct Remarks {
     /// A shared text keeps only the log lines that its findings need.
     pub sender_requests: Option<RequestCount>,
     /// The custom kinds that the cluster serves, and that a collection has not listed.
@@ -23,7 +23,7 @@ pub(crate) struct Remarks {
 
 /// The requests in all logs of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct RequestCount {
+pub struct RequestCount {
     pub total: usize,
     pub server_errors: usize,
 }
@@ -49,12 +49,12 @@ impl Remarks {
     }
 }
 
-pub(crate) fn unknown_context_remark() -> String {
+pub fn unknown_context_remark() -> String {
     format!("{REMARK}{UNKNOWN_CONTEXT}\n")
 }
 
 impl UnjudgedKind {
-    pub(crate) fn remark(&self) -> String {
+    pub fn remark(&self) -> String {
         match self {
             Self::Output(program) => format!("{REMARK}{UNJUDGED}output of {program}\n"),
             Self::Text => format!("{REMARK}{UNJUDGED}text\n"),
@@ -65,7 +65,7 @@ impl UnjudgedKind {
 }
 
 impl RequestCount {
-    pub(crate) fn remark(self) -> String {
+    pub fn remark(self) -> String {
         format!("{REMARK}{SENDER_LOGS}{} requests, {} with 5xx\n", self.total, self.server_errors)
     }
 

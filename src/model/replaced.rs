@@ -38,12 +38,12 @@ struct Successors {
 
 impl Pod {
     /// Whether its containers have stopped and have never been restarted.
-    pub(crate) fn has_ended(&self) -> bool {
+    pub fn has_ended(&self) -> bool {
         self.has_finished() || (self.has_exited() && self.restarts.is_some() && !self.has_restarted())
     }
 
     /// Whether it is a pod of a Job. Only a run that has completed supersedes a failed one.
-    pub(crate) fn is_run(&self) -> bool {
+    pub fn is_run(&self) -> bool {
         match WorkloadId::of_replica(self).kind() {
             Some(kind) => matches!(kind, Kind::Job | Kind::CronJob),
             // The containers of a DaemonSet are restarted instead.
@@ -59,7 +59,7 @@ impl Pod {
 
 impl Cluster {
     /// Whether a pod has exited and is no longer restarted, while its workload has all the ready pods that it wants.
-    pub(crate) fn is_surplus(&self, pod: &Pod) -> bool {
+    pub fn is_surplus(&self, pod: &Pod) -> bool {
         let is_complete = || self.others.get(&whole_of(self, &pod.id))?.replicas().map(|count| count.ready >= count.wanted);
         // The kubelet restarts a container within five minutes.
         let silent_secs =
@@ -68,7 +68,7 @@ impl Cluster {
     }
 
     /// Whether a pod has failed, and a later pod of its workload runs, or one of its Job or `CronJob` has completed.
-    pub(crate) fn is_replaced(&self, pod: &Pod) -> bool {
+    pub fn is_replaced(&self, pod: &Pod) -> bool {
         let workload = WorkloadId::of(&pod.id);
         if !pod.has_ended() && !self.is_surplus(pod) || pod.is_well() == Some(true) || workload.name() == pod.id.name {
             return false;

@@ -10,11 +10,11 @@ use crate::model::pod::Pod;
 use crate::model::spec::{Content, Node};
 
 /// Gives the new text of a message or a value on a line; borrowed if it stays.
-type Rewrite<'r> = &'r dyn Fn(Span, &str) -> Cow<'_, str>;
+pub type Rewrite<'r> = &'r dyn Fn(Span, &str) -> Cow<'_, str>;
 
 impl Cluster {
     /// The names of its objects, namespaces, kinds, containers and images. Masking one would break the references between objects.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+    pub fn names(&self) -> impl Iterator<Item = &str> {
         let ids = self.pods.keys().chain(self.others.keys()).chain(self.nodes.values().map(|node| &node.id));
         let of_objects = ids.flat_map(|id| [id.name.as_str(), id.namespace.as_deref().unwrap_or_default(), id.kind.name()]);
         let containers = self.graph.specs().iter().flat_map(|spec| spec.containers());
@@ -24,7 +24,7 @@ impl Cluster {
     }
 
     /// Replaces the typed commands. kubectl's own arguments must stay as they are, and the diagnosis must be made again afterwards.
-    pub(crate) fn rewrite_commands(&mut self, rewrite: &dyn Fn(&str) -> String) {
+    pub fn rewrite_commands(&mut self, rewrite: &dyn Fn(&str) -> String) {
         for origin in &mut self.provenance.origins {
             let command = rewrite(&origin.command);
             if command == origin.command {
@@ -44,7 +44,7 @@ impl Cluster {
     }
 
     /// The diagnosis must be made again afterwards.
-    pub(crate) fn rewrite(&mut self, rewrite: Rewrite<'_>) {
+    pub fn rewrite(&mut self, rewrite: Rewrite<'_>) {
         let mut texts: Vec<(Span, &mut String)> = Vec::new();
         texts.extend(self.logs.iter_mut().map(|fact| (fact.last_span, &mut fact.message)));
         texts.extend(self.events.iter_mut().map(|event| (event.span, &mut event.message)));

@@ -1,7 +1,7 @@
 //! The revisions of workloads, and what the newest one has changed.
 
 mod settings;
-pub(crate) mod template;
+pub mod template;
 
 use std::collections::BTreeMap;
 
@@ -15,17 +15,17 @@ use crate::model::pod::{Container, Pod};
 use crate::model::rollout::template::{Difference, Template, differences};
 
 /// A revision that has been in place for longer has probably worked, and the one before it may be long obsolete.
-pub(crate) const MAX_AGE_SECS: i64 = 86_400;
+pub const MAX_AGE_SECS: i64 = 86_400;
 /// A younger revision that was restarted may never have worked.
 const UNPROVED_SECS: i64 = 3_600;
 /// How long the first new pod may take to serve.
 const START_SECS: i64 = 120;
 
 /// The number of a revision, and its ReplicaSet or `ControllerRevision`.
-pub(crate) type Revision<'a> = (i64, &'a Other);
+pub type Revision<'a> = (i64, &'a Other);
 
 /// A recent change to the pod template of a workload.
-pub(crate) struct Rollout<'a> {
+pub struct Rollout<'a> {
     pub workload: ObjectRef,
     pub revision: i64,
     pub began: Stamp,
@@ -42,7 +42,7 @@ pub(crate) struct Rollout<'a> {
     pub has_never_run: bool,
 }
 
-pub(crate) struct Rollouts<'a> {
+pub struct Rollouts<'a> {
     /// For each workload, the oldest first.
     revisions: BTreeMap<ObjectRef, Vec<Revision<'a>>>,
     /// Sorted by workload.
@@ -50,7 +50,7 @@ pub(crate) struct Rollouts<'a> {
 }
 
 impl<'a> Rollouts<'a> {
-    pub(crate) fn new(cluster: &'a Cluster) -> Self {
+    pub fn new(cluster: &'a Cluster) -> Self {
         let mut revisions: BTreeMap<ObjectRef, Vec<Revision<'a>>> = BTreeMap::new();
         for object in cluster.others_of(&Kind::ReplicaSet).chain(cluster.others_of(&Kind::parse("ControllerRevision"))) {
             if let Some((number, owner)) = revision_of(object).zip(cluster.owners(&object.id).next()) {
@@ -64,15 +64,15 @@ impl<'a> Rollouts<'a> {
         Self { revisions, recent }
     }
 
-    pub(crate) fn revisions_of(&self, workload: &ObjectRef) -> &[Revision<'a>] {
+    pub fn revisions_of(&self, workload: &ObjectRef) -> &[Revision<'a>] {
         self.revisions.get(workload).map_or(&[], Vec::as_slice)
     }
 
-    pub(crate) fn of(&self, workload: &ObjectRef) -> Option<&Rollout<'a>> {
+    pub fn of(&self, workload: &ObjectRef) -> Option<&Rollout<'a>> {
         self.recent.get(self.recent.binary_search_by(|rollout| rollout.workload.cmp(workload)).ok()?)
     }
 
-    pub(crate) fn latest(&self) -> Option<&Rollout<'a>> {
+    pub fn latest(&self) -> Option<&Rollout<'a>> {
         self.recent.iter().max_by_key(|rollout| rollout.began)
     }
 }
@@ -101,7 +101,7 @@ impl<'a> Rollout<'a> {
     }
 
     /// Whether the first new pods started at about this time.
-    pub(crate) fn just_precedes(&self, time: Stamp) -> bool {
+    pub fn just_precedes(&self, time: Stamp) -> bool {
         just_precedes(self.began, time)
     }
 }
@@ -113,11 +113,11 @@ fn shows_present(cluster: &Cluster) -> bool {
 }
 
 /// Whether a change can have taken effect at about this time.
-pub(crate) fn just_precedes(change: Stamp, time: Stamp) -> bool {
+pub fn just_precedes(change: Stamp, time: Stamp) -> bool {
     (0..=START_SECS).contains(&(time.0 - change.0))
 }
 
-pub(crate) fn template_of<'a>(cluster: &'a Cluster, revision: &Other) -> Option<Template<'a>> {
+pub fn template_of<'a>(cluster: &'a Cluster, revision: &Other) -> Option<Template<'a>> {
     Template::of(cluster.graph.spec(&revision.id)?)
 }
 
@@ -143,7 +143,7 @@ fn last_working<'a>(cluster: &Cluster, earlier: &[Revision<'a>], new: &Other) ->
 }
 
 /// The revision that a Deployment has, or that an object stores.
-pub(crate) fn revision_of(object: &Other) -> Option<i64> {
+pub fn revision_of(object: &Other) -> Option<i64> {
     let stored = object.at("metadata.annotations.deployment.kubernetes.io/revision").or_else(|| object.at("revision"));
     let described =
         || object.field(&["Annotations"])?.value.lines().find_map(|line| line.strip_prefix("deployment.kubernetes.io/revision: "));

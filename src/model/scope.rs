@@ -18,12 +18,12 @@ pub enum Reach {
 
 impl Reach {
     /// Whether it may include a namespace, which may be unknown too.
-    pub(crate) fn may_cover(&self, namespace: Option<&str>) -> bool {
+    pub fn may_cover(&self, namespace: Option<&str>) -> bool {
         !matches!((self, namespace), (Self::Namespace(own), Some(other)) if own != other)
     }
 
     /// Whether any of them [may cover](Self::may_cover) a namespace. It does not scan them, because each namespace may have a list.
-    pub(crate) fn any_may_cover(all: &BTreeSet<&Self>, namespace: Option<&str>) -> bool {
+    pub fn any_may_cover(all: &BTreeSet<&Self>, namespace: Option<&str>) -> bool {
         match namespace {
             Some(name) => [Self::All, Self::Unknown, Self::Namespace(name.to_owned())].iter().any(|reach| all.contains(reach)),
             None => !all.is_empty(),
@@ -75,7 +75,7 @@ impl Scope {
     }
 
     /// The last list of `kind` in the text, among those that pass a test.
-    pub(crate) fn last_list(&self, kind: &Kind, is_wanted: impl Fn(&Listing) -> bool) -> Option<&Listing> {
+    pub fn last_list(&self, kind: &Kind, is_wanted: impl Fn(&Listing) -> bool) -> Option<&Listing> {
         self.listings.iter().filter(|list| list.kind == *kind && is_wanted(list)).max_by_key(|list| list.span)
     }
 

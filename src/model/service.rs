@@ -15,7 +15,7 @@ fn is_none(cell: &Seen<String>) -> bool {
 
 impl Other {
     /// For Endpoints and an `EndpointSlice`: the line that shows that no address is ready.
-    pub fn no_address(&self) -> Option<Span> {
+    pub(crate) fn no_address(&self) -> Option<Span> {
         if let Some(cell) = self.at("summary.endpoints") {
             return is_none(cell).then_some(cell.span);
         }
@@ -43,7 +43,7 @@ impl Other {
     }
 
     /// For a Service of type `LoadBalancer`: whether it has an address. `None` for other types, manifests and cut descriptions.
-    pub(crate) fn has_load_balancer_address(&self) -> Option<bool> {
+    pub fn has_load_balancer_address(&self) -> Option<bool> {
         self.load_balancer_sign()?;
         if let Some(cell) = self.column("status.loadBalancer.ingress") {
             return Some(cell.value != "<pending>");
@@ -55,7 +55,7 @@ impl Other {
     }
 
     /// For a Service: the field that shows that it is a load balancer. No other type is ever `<pending>`.
-    pub(crate) fn load_balancer_sign(&self) -> Option<&Seen<String>> {
+    pub fn load_balancer_sign(&self) -> Option<&Seen<String>> {
         let by_type = self.at("spec.type").filter(|it| it.value == "LoadBalancer");
         by_type.or(self.column("status.loadBalancer.ingress").filter(|it| it.value == "<pending>"))
     }

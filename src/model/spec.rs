@@ -8,17 +8,17 @@ mod service;
 
 use porthole_base::span::Span;
 use porthole_base::strings::{MASK, hash_of};
-pub(crate) use porthole_redact::NOT_BASE64;
+pub use porthole_redact::NOT_BASE64;
 
-pub(crate) use self::node::{Content, Node};
-pub(crate) use self::pod::ContainerPort;
-pub(crate) use self::selector::Selector;
-pub(crate) use self::service::ServicePort;
+pub use self::node::{Content, Node};
+pub use self::pod::ContainerPort;
+pub use self::selector::Selector;
+pub use self::service::ServicePort;
 use crate::model::object_ref::ObjectRef;
 
 /// The declared fields of one object, with secrets masked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Spec {
+pub struct Spec {
     pub id: ObjectRef,
     pub form: Form,
     /// The object without its `status`.
@@ -32,7 +32,7 @@ pub(crate) struct Spec {
     /// The variables that refer to others, resolved. The key is the name.
     pub expanded: Vec<Node>,
     /// The variables whose value may name a Service, each with the fingerprint of that name. The value itself is masked.
-    pub hosts: Vec<(Span, Fingerprint)>,
+    pub(crate) hosts: Vec<(Span, Fingerprint)>,
     /// The pod template of a revision. It is not in `root`, because it repeats that of the workload.
     pub stored_template: Option<Node>,
     /// The values in its pod template that were masked, sorted by place.
@@ -41,7 +41,7 @@ pub(crate) struct Spec {
 
 /// Tells masked values apart. It must never be printed or stored, because a short value can be guessed from its hash.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Fingerprint(u64);
+pub struct Fingerprint(u64);
 
 impl Fingerprint {
     /// `None` if the text was pasted with a mask that has no number, so that its value is unknown.
@@ -59,7 +59,7 @@ impl std::fmt::Debug for Fingerprint {
 
 /// How an object was pasted, the least informative first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Form {
+pub enum Form {
     /// A row of a table. An absent field proves nothing.
     Row,
     /// `kubectl describe`, which leaves out some fields, such as the names of container ports in older releases.
@@ -72,14 +72,14 @@ pub(crate) enum Form {
 
 /// A line at which a manifest is not valid YAML.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct SyntaxError {
+pub struct SyntaxError {
     pub span: Span,
     pub reason: porthole_base::i18n::Phrase,
 }
 
 /// What the reader noticed about the manifests as a whole.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct ManifestNotes {
+pub struct ManifestNotes {
     pub syntax_errors: Vec<SyntaxError>,
     /// The first line of a Kustomization, beside which manifests may be patches.
     pub kustomization: Option<Span>,
@@ -103,62 +103,62 @@ impl Spec {
         }
     }
 
-    pub(crate) fn fingerprint(&self, value: &Node) -> Option<Fingerprint> {
+    pub fn fingerprint(&self, value: &Node) -> Option<Fingerprint> {
         Some(self.masked.get(self.masked.binary_search_by_key(&value.span, |(span, _)| *span).ok()?)?.1)
     }
 
     /// `Deployment`, `HTTPRoute`.
-    pub(crate) fn kind(&self) -> &str {
+    pub fn kind(&self) -> &str {
         self.id.kind.name()
     }
 
-    pub(crate) fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         &self.id.name
     }
 
     /// `None` if it is omitted, which does not mean `default`.
-    pub(crate) fn namespace(&self) -> Option<&str> {
+    pub fn namespace(&self) -> Option<&str> {
         self.id.namespace.as_deref()
     }
 
     /// The API group, such as `networking.istio.io`; empty for the core group and if unknown.
-    pub(crate) fn group(&self) -> &str {
+    pub fn group(&self) -> &str {
         self.root.text_at("apiVersion").and_then(|it| it.split_once('/')).map_or("", |(group, _)| group)
     }
 
     /// Its own labels.
-    pub(crate) fn labels(&self) -> Option<&Node> {
+    pub fn labels(&self) -> Option<&Node> {
         self.root.at("metadata.labels")
     }
 
     /// An annotation by its full key.
-    pub(crate) fn annotation(&self, key: &str) -> Option<&Node> {
+    pub fn annotation(&self, key: &str) -> Option<&Node> {
         self.root.at("metadata.annotations")?.get(key)
     }
 
     /// Whether it is YAML or JSON, so that a fix can be shown as a change to its lines.
-    pub(crate) fn is_editable(&self) -> bool {
+    pub fn is_editable(&self) -> bool {
         self.form >= Form::Live
     }
 
     /// Whether a field that is absent here is absent from the object.
-    pub(crate) fn is_complete(&self) -> bool {
+    pub fn is_complete(&self) -> bool {
         self.is_editable() && !self.is_partial
     }
 
     /// Whether both may be in one namespace. They differ only if both namespaces are written.
-    pub(crate) fn may_share_namespace(&self, other: &Self) -> bool {
+    pub fn may_share_namespace(&self, other: &Self) -> bool {
         may_be_same_namespace(self.namespace(), other.namespace())
     }
 }
 
 /// Whether two namespaces may be the same. An omitted one or a placeholder may be any.
-pub(crate) fn may_be_same_namespace(one: Option<&str>, other: Option<&str>) -> bool {
+pub fn may_be_same_namespace(one: Option<&str>, other: Option<&str>) -> bool {
     one.zip(other).is_none_or(|(one, other)| one == other || is_placeholder(one) || is_placeholder(other))
 }
 
 /// Whether a text stands for a value that is filled in later, or was masked: `{{ .Values.x }}`, `${NAME}`, `((name))`, `<your domain>`, `__HOST__`.
-pub(crate) fn is_placeholder(text: &str) -> bool {
+pub fn is_placeholder(text: &str) -> bool {
     let is_wrapped = |mark: &str| text.len() > 2 * mark.len() && text.starts_with(mark) && text.ends_with(mark);
     text.contains("{{")
         || text.contains("((") && text.contains("))")

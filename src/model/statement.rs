@@ -58,7 +58,7 @@ pub struct Statement<'a> {
 
 impl Statement<'_> {
     /// The namespace that it names, or else the one in the command that has printed it.
-    pub(crate) fn stated_namespace<'s>(&'s self, origin: Option<&'s Origin>) -> Option<&'s str> {
+    pub fn stated_namespace<'s>(&'s self, origin: Option<&'s Origin>) -> Option<&'s str> {
         let quoted = ["in the namespace \"", "in namespace \""].iter().find_map(|words| self.text.split_once(words)?.1.split('"').next());
         let command = origin.map(|origin| &origin.typed).filter(|typed| typed.is_kubectl() || typed.program == "helm");
         quoted.or_else(|| command?.option("namespace")).filter(|name| is_name(name))
@@ -87,7 +87,7 @@ const SILENT: &[&str] = &[
 ];
 
 /// The condition of a pod whose node cannot give it the resources of a resize. The pod stays ready.
-pub(crate) const RESIZE_PENDING: &str = "PodResizePending";
+pub const RESIZE_PENDING: &str = "PodResizePending";
 
 const MIN_SURVEY_KINDS: usize = 5;
 
@@ -135,7 +135,7 @@ fn is_survey(cluster: &Cluster) -> bool {
 }
 
 /// Those of [`statements`] that are about one object, in the same order.
-pub(crate) fn statements_about<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<Statement<'a>> {
+pub fn statements_about<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<Statement<'a>> {
     let mut all: Vec<Statement<'_>> = cluster.events_about(id).map(event).collect();
     if let Some(pod) = cluster.pods.get(id) {
         all.extend(states(pod).chain(pod_conditions(pod)));

@@ -2,10 +2,10 @@
 //!
 //! Each field gives a [`Sign`]. The worst current one decides, except that a detail does not outweigh a ready object.
 
-pub(crate) mod conditions;
+pub mod conditions;
 mod counts;
 mod fields;
-pub(crate) mod words;
+pub mod words;
 
 use std::cmp::Reverse;
 
@@ -13,11 +13,12 @@ use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
 use porthole_base::time::Stamp;
 
-pub(crate) use self::counts::{Count, WANTED};
+pub(crate) use self::counts::Count;
+pub use self::counts::WANTED;
 use crate::model::cluster::Other;
 
 /// Settings with which a user stops an object, and their values.
-pub(crate) const SWITCHES: [(&str, &str); 6] = [
+pub const SWITCHES: [(&str, &str); 6] = [
     ("spec.suspend", "true"),
     ("spec.paused", "true"),
     ("spec.shutdown", "true"),
@@ -27,11 +28,11 @@ pub(crate) const SWITCHES: [(&str, &str); 6] = [
 ];
 
 /// When a task that runs once, such as a backup, has ended.
-pub(crate) const END_TIMES: [&str; 4] = ["status.completionTime", "status.completionTimestamp", "status.finishedAt", "status.stoppedAt"];
+pub const END_TIMES: [&str; 4] = ["status.completionTime", "status.completionTimestamp", "status.finishedAt", "status.stoppedAt"];
 
 /// Of two signs, the later state wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum State {
+pub enum State {
     Unknown,
     Good,
     Progressing,
@@ -52,21 +53,21 @@ enum Weight {
 
 /// One condition, column or field.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Sign<'a> {
+pub struct Sign<'a> {
     state: State,
     weight: Weight,
     /// Such as `Ready`, `PHASE` or `status.health.status`.
     pub field: &'a str,
     pub value: &'a str,
     /// Empty if there is none.
-    pub reason: &'a str,
+    pub(crate) reason: &'a str,
     /// The message beside it, or else the reason or the value.
     pub text: &'a str,
     pub span: Span,
     pub since: Option<Stamp>,
 }
 
-pub(crate) struct Status<'a> {
+pub struct Status<'a> {
     pub state: State,
     /// The signs of that state, the most informative first.
     pub signs: Vec<Sign<'a>>,
@@ -92,7 +93,7 @@ impl Other {
     }
 
     /// The generation that its newest condition describes, and that of its spec, if the first is behind.
-    pub(crate) fn outdated_conditions(&self) -> Option<(u64, u64)> {
+    pub fn outdated_conditions(&self) -> Option<(u64, u64)> {
         let current = self.number_at("metadata.generation")?;
         let observed = self.below("status").filter(|(path, _)| path.ends_with("observedGeneration"));
         let (path, newest) =
@@ -101,7 +102,7 @@ impl Other {
         (path.contains("onditions.") && (1..current).contains(&newest)).then_some((newest, current))
     }
 
-    pub(crate) fn status(&self) -> Status<'_> {
+    pub fn status(&self) -> Status<'_> {
         let mut signs = fields::signs(self);
         // A finished task is no longer ready, and keeps the errors of the attempts that it has repeated.
         if signs.iter().any(|sign| sign.is_whole(State::Good) && words::is_finished(sign.value)) {
@@ -144,7 +145,7 @@ impl Other {
 
 impl Status<'_> {
     /// Whether a field about the whole object is bad, and not only a condition or state of one of its tasks.
-    pub(crate) fn fails_as_whole(&self) -> bool {
+    pub fn fails_as_whole(&self) -> bool {
         let is_overall = |sign: &Sign<'_>| {
             !matches!(sign.value, "True" | "False") || conditions::is_summary(sign.field) || words::split(sign.field).count() == 1
         };
@@ -166,7 +167,7 @@ impl<'a> Sign<'a> {
     }
 
     /// Whether it says more than that the object is not ready.
-    pub(crate) fn names_failure(&self) -> bool {
+    pub fn names_failure(&self) -> bool {
         [self.field, self.value, self.reason].into_iter().any(words::has_failure)
     }
 }

@@ -54,7 +54,7 @@ pub struct ControlPlaneNode {
 }
 
 impl ControlPlaneNode {
-    pub(crate) fn components(&self) -> [&Presence; 4] {
+    pub fn components(&self) -> [&Presence; 4] {
         [&self.api_server, &self.etcd, &self.scheduler, &self.controller_manager]
     }
 
@@ -106,7 +106,7 @@ pub struct Topology {
     /// How etcd runs.
     pub etcd: EtcdLayout,
     /// The lines that show how etcd runs.
-    pub etcd_evidence: Vec<Span>,
+    pub(crate) etcd_evidence: Vec<Span>,
     /// The quorum; `None` if members cannot be counted.
     pub quorum: Option<Quorum>,
     /// Whether all nodes are control-plane nodes, which then run the workloads too; `None` if unknown.

@@ -13,9 +13,9 @@ use crate::parse::log::access::Request;
 const MAX_REQUESTS: usize = 100;
 const MAX_FLOWS: usize = 400;
 /// This many requests make a trend.
-pub(crate) const TREND: usize = 5;
+pub const TREND: usize = 5;
 /// This many successes end an outage in which every request failed.
-pub(crate) const MIN_SUCCESSES: usize = 3;
+pub const MIN_SUCCESSES: usize = 3;
 /// A failure outweighs this many successes, so a steady few percent of errors never add up.
 const FAILURE_WEIGHT: usize = 9;
 const MIN_OUTAGE_WEIGHT: usize = 40;
@@ -24,11 +24,11 @@ const SLOW_MILLIS: u32 = 1_000;
 const SLOWDOWN: u32 = 10;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Traffic {
+pub struct Traffic {
     pub pod: ObjectRef,
     pub first_line: Span,
     pub total: usize,
-    pub server_errors: usize,
+    pub(crate) server_errors: usize,
     /// The failed requests at its end, whatever their routes.
     pub failed_run: usize,
     pub last: Option<Answered>,
@@ -37,11 +37,11 @@ pub(crate) struct Traffic {
 
 /// The requests to one route of a backend, or to all its routes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Flow {
+pub struct Flow {
     /// Empty for the lines that name none.
     pub backend: String,
     /// The last address to which the proxy has passed a request for that backend. Empty if it has logged none.
-    pub upstream: String,
+    pub(crate) upstream: String,
     pub route: Option<String>,
     /// The hash of the method of its route.
     pub method: u64,
@@ -62,13 +62,13 @@ pub(crate) struct Flow {
 
 /// One request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Answered {
+pub struct Answered {
     pub status: u16,
     /// Its place among the requests of its log.
     pub number: usize,
     /// The hash of the client's address.
     pub client: u64,
-    pub millis: Option<u32>,
+    pub(crate) millis: Option<u32>,
     pub time: Option<Clock>,
     pub line: Span,
     /// The number of the line that announced it, if that is another.
@@ -78,17 +78,17 @@ pub(crate) struct Answered {
 }
 
 impl Answered {
-    pub(crate) const fn has_failed(&self) -> bool {
+    pub const fn has_failed(&self) -> bool {
         self.status >= 400
     }
 
     /// With 499, the client only stopped waiting.
-    pub(crate) const fn is_client_error(&self) -> bool {
+    pub const fn is_client_error(&self) -> bool {
         matches!(self.status, 400..499)
     }
 
     /// An upgraded connection is meant to last.
-    pub(crate) fn is_slow(&self) -> bool {
+    pub fn is_slow(&self) -> bool {
         self.millis >= Some(SLOW_MILLIS) && self.status != 101
     }
 }
@@ -146,22 +146,22 @@ impl Traffic {
         self.flows.retain(|_, flow| worth(flow) >= *median);
     }
 
-    pub(crate) fn backends(&self) -> impl Iterator<Item = &Flow> {
+    pub fn backends(&self) -> impl Iterator<Item = &Flow> {
         self.flows.values().filter(|flow| flow.route.is_none())
     }
 
-    pub(crate) fn routes<'a>(&'a self, backend: &'a Flow) -> impl Iterator<Item = &'a Flow> {
+    pub fn routes<'a>(&'a self, backend: &'a Flow) -> impl Iterator<Item = &'a Flow> {
         self.flows.values().filter(|flow| flow.route.is_some() && flow.backend == backend.backend)
     }
 }
 
 impl Flow {
-    pub(crate) const fn has_succeeded(&self) -> bool {
+    pub const fn has_succeeded(&self) -> bool {
         self.last_success.is_some()
     }
 
     /// How many of its requests have succeeded in the whole log.
-    pub(crate) const fn successes(&self) -> usize {
+    pub const fn successes(&self) -> usize {
         self.successes
     }
 
@@ -204,12 +204,12 @@ impl Flow {
     }
 
     /// The number of the first request that was answered after a time in which all got 502 or 503, if enough have succeeded since.
-    pub(crate) fn revived_at(&self) -> Option<usize> {
+    pub fn revived_at(&self) -> Option<usize> {
         self.revival.filter(|(successes, _)| *successes >= MIN_SUCCESSES).map(|(_, number)| number)
     }
 
     /// The requests since failures last became frequent, whether or not they still are; empty if they never did.
-    pub(crate) fn since_failures(&self) -> Vec<Answered> {
+    pub fn since_failures(&self) -> Vec<Answered> {
         let (mut weight, mut start, mut onset) = (0, 0, None);
         for (at, request) in self.requests.iter().enumerate() {
             if !request.has_failed() {
@@ -230,39 +230,39 @@ impl Flow {
     }
 
     /// [`Self::since_failures`], if the requests have recovered.
-    pub(crate) fn past_outage(&self) -> Option<Vec<Answered>> {
+    pub fn past_outage(&self) -> Option<Vec<Answered>> {
         Some(self.since_failures()).filter(|requests| has_recovered(requests.iter()))
     }
 
-    pub(crate) fn ends_in_outage(&self) -> bool {
+    pub fn ends_in_outage(&self) -> bool {
         let requests = self.since_failures();
         !requests.is_empty() && !has_recovered(requests.iter())
     }
 
     /// The failures that end it, however few. Stack traces leave room for few requests in a tail.
-    pub(crate) fn last_failures(&self) -> Vec<Answered> {
+    pub fn last_failures(&self) -> Vec<Answered> {
         let count = self.requests.iter().rev().take_while(|request| request.has_failed()).count();
         self.last(if count > 1 || count == self.requests.len() { count } else { 0 })
     }
 
     /// The last requests, if they are all slow. A route that is slow every now and then, as with long polling, has none.
-    pub(crate) fn slow_end(&self) -> Vec<Answered> {
+    pub fn slow_end(&self) -> Vec<Answered> {
         let (run, earlier) = (self.slow_run, self.slow - self.slow_run);
         self.last(if run >= TREND && earlier * FAILURE_WEIGHT <= self.total - run { TREND } else { 0 })
     }
 
     /// The usual duration before and after it became many times slower.
-    pub(crate) fn slowdown(&self) -> Option<(u32, u32)> {
+    pub fn slowdown(&self) -> Option<(u32, u32)> {
         median_millis(&self.quick).zip(median_millis(&self.slow_end())).filter(|(before, after)| before * SLOWDOWN <= *after)
     }
 
-    pub(crate) fn last(&self, count: usize) -> Vec<Answered> {
+    pub fn last(&self, count: usize) -> Vec<Answered> {
         self.requests.iter().skip(self.requests.len().saturating_sub(count)).copied().collect()
     }
 }
 
 /// Whether the successes at the end are too many for chance, at the rate at which the requests before them failed.
-pub(crate) fn has_recovered<'a>(requests: impl DoubleEndedIterator<Item = &'a Answered> + Clone) -> bool {
+pub fn has_recovered<'a>(requests: impl DoubleEndedIterator<Item = &'a Answered> + Clone) -> bool {
     let successes = requests.clone().rev().take_while(|request| !request.has_failed()).count();
     if successes < MIN_SUCCESSES {
         return false;
@@ -274,11 +274,11 @@ pub(crate) fn has_recovered<'a>(requests: impl DoubleEndedIterator<Item = &'a An
 }
 
 /// The request after the last failure.
-pub(crate) fn start_of_recovery(requests: &[Answered]) -> Option<&Answered> {
+pub fn start_of_recovery(requests: &[Answered]) -> Option<&Answered> {
     requests.rsplit(Answered::has_failed).next()?.first()
 }
 
-pub(crate) fn failures<'a>(requests: impl IntoIterator<Item = &'a Answered>) -> usize {
+pub fn failures<'a>(requests: impl IntoIterator<Item = &'a Answered>) -> usize {
     requests.into_iter().filter(|request| request.has_failed()).count()
 }
 

@@ -6,7 +6,7 @@ use porthole_base::span::Span;
 use crate::model::log_fact::LogFact;
 use crate::model::timing::Timing;
 use crate::parse::unit_report::UnitReport;
-pub(crate) use crate::parse::unit_report::UnitState;
+pub use crate::parse::unit_report::UnitState;
 
 /// From this many restarts on, a unit keeps crashing.
 const MIN_RESTARTS: u32 = 3;
@@ -20,7 +20,7 @@ const FAILURE_LINES: u32 = 20;
 
 /// One service on one host.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Unit {
+pub struct Unit {
     /// Without `.service`.
     pub name: String,
     pub host: Option<String>,
@@ -30,7 +30,7 @@ pub(crate) struct Unit {
 
 /// What a unit does now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Activity {
+pub enum Activity {
     Running,
     /// It has not finished starting.
     Starting,
@@ -60,29 +60,29 @@ pub(crate) fn units(mut reports: Vec<UnitReport>) -> Vec<Unit> {
 
 impl Unit {
     /// The last line that reports a state.
-    pub(crate) fn line(&self, state: UnitState) -> Option<Span> {
+    pub fn line(&self, state: UnitState) -> Option<Span> {
         self.reports.iter().rfind(|it| it.state == state).map(|it| it.span)
     }
 
     /// All lines about it.
-    pub(crate) fn lines(&self) -> impl Iterator<Item = Span> + '_ {
+    pub fn lines(&self) -> impl Iterator<Item = Span> + '_ {
         self.reports.iter().map(|it| it.span)
     }
 
     /// The last state that `systemctl` shows.
-    pub(crate) fn status(&self) -> Option<(UnitState, Span)> {
+    pub fn status(&self) -> Option<(UnitState, Span)> {
         self.reports.iter().rfind(|it| PRESENT.contains(&it.state)).map(|it| (it.state, it.span))
     }
 
     /// How it last failed.
-    pub(crate) fn failure(&self) -> Option<(UnitState, Span)> {
+    pub fn failure(&self) -> Option<(UnitState, Span)> {
         let last = self.reports.iter().rfind(|it| FAILURES.contains(&it.state))?.span;
         let is_near = |line: &Span| line.source == last.source && line.line.saturating_add(FAILURE_LINES) >= last.line;
         FAILURES.iter().find_map(|state| Some((*state, self.line(*state).filter(is_near)?)))
     }
 
     /// What it does now, with the line that shows it; `None` if the text leaves that open.
-    pub(crate) fn activity(&self) -> Option<(Activity, Span)> {
+    pub fn activity(&self) -> Option<(Activity, Span)> {
         let Some((state, line)) = self.status() else { return self.activity_in_journal() };
         let activity = match state {
             UnitState::AutoRestart => Activity::Restarting,
@@ -121,7 +121,7 @@ impl Unit {
     }
 
     /// Whether it may run on a host. An unknown host may be any.
-    pub(crate) fn is_on(&self, host: Option<&str>) -> bool {
+    pub fn is_on(&self, host: Option<&str>) -> bool {
         let is_address = |name: &str| name.parse::<core::net::IpAddr>().is_ok();
         self.host
             .as_deref()
@@ -130,7 +130,7 @@ impl Unit {
     }
 
     /// Whether its own process wrote a log fact. `rke2` writes for `rke2-server`, and `dockerd` for `docker`.
-    pub(crate) fn wrote(&self, fact: &LogFact) -> bool {
+    pub fn wrote(&self, fact: &LogFact) -> bool {
         let name = self.name.trim_start_matches("snap.");
         let is_own = |program: &str| {
             name.strip_prefix(program).is_some_and(|rest| matches!(rest, "" | "-server" | "-agent" | "controller" | "worker"))
@@ -140,7 +140,7 @@ impl Unit {
     }
 
     /// Whether a log fact is about an earlier run of a unit that is running now. Errors of the current run are not.
-    pub(crate) fn has_outlived(&self, fact: &LogFact, timing: &Timing) -> bool {
+    pub fn has_outlived(&self, fact: &LogFact, timing: &Timing) -> bool {
         let Some((UnitState::Running, status)) = self.status() else { return false };
         let precedes = |line: Span| timing.follows(line, fact.last_span);
         if self.wrote(fact) {

@@ -3,14 +3,14 @@
 use porthole_base::span::Span;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Unjudged {
+pub struct Unjudged {
     pub kind: UnjudgedKind,
     /// Its first lines. They can hold anything, such as a password, so they are shown to the user and never shared.
     pub lines: Vec<Span>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum UnjudgedKind {
+pub enum UnjudgedKind {
     /// The output of the program with this name.
     Output(String),
     /// Lines without a command, or below kubectl's own output.

@@ -12,7 +12,7 @@ const CREATION_SECS: i64 = 5;
 
 /// The last write of one manager.
 #[derive(Clone, Copy)]
-pub(crate) struct Write<'a> {
+pub struct Write<'a> {
     pub manager: &'a Seen<String>,
     /// It belongs to the manager, not to each of its fields. `kubectl scale` records none.
     pub time: Option<Stamp>,
@@ -21,12 +21,12 @@ pub(crate) struct Write<'a> {
 
 impl Write<'_> {
     /// The line on which `managedFields` begins.
-    pub(crate) fn list_line(&self) -> Span {
+    pub fn list_line(&self) -> Span {
         self.fields.span
     }
 }
 
-pub(crate) fn writes(fields: &Map<String, Seen<String>>) -> impl Iterator<Item = Write<'_>> {
+pub fn writes(fields: &Map<String, Seen<String>>) -> impl Iterator<Item = Write<'_>> {
     let place = |key: &String| if key.starts_with(MANAGED_FIELDS) { std::cmp::Ordering::Equal } else { key.as_str().cmp(MANAGED_FIELDS) };
     fields.part(&place).filter_map(move |(path, manager)| {
         let entry = path.strip_suffix(".manager")?;
@@ -36,13 +36,13 @@ pub(crate) fn writes(fields: &Map<String, Seen<String>>) -> impl Iterator<Item =
 }
 
 /// The newest write of those that own a field such as `spec.replicas`.
-pub(crate) fn writer_of<'a>(fields: &'a Map<String, Seen<String>>, field: &str) -> Option<Write<'a>> {
+pub fn writer_of<'a>(fields: &'a Map<String, Seen<String>>, field: &str) -> Option<Write<'a>> {
     writes(fields).filter(|write| write.fields.value.split(' ').any(|owned| owned == field)).max_by_key(|write| write.time)
 }
 
 impl Other {
     /// The newest write after its creation, with its time.
-    pub(crate) fn last_edit(&self) -> Option<(Write<'_>, Stamp)> {
+    pub fn last_edit(&self) -> Option<(Write<'_>, Stamp)> {
         let created = Stamp::parse(self.text_at("metadata.creationTimestamp"))?;
         let dated = writes(&self.fields).filter_map(|write| Some((write, write.time?)));
         dated.filter(|(_, time)| time.0 - created.0 > CREATION_SECS).max_by_key(|(_, time)| *time)

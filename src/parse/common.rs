@@ -2,7 +2,7 @@
 
 /// The name that all items so far share.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Common {
+pub(crate) enum Common {
     /// Nothing was seen yet.
     #[default]
     Nothing,
@@ -14,7 +14,7 @@ pub enum Common {
 
 impl Common {
     /// Records the name of one more item.
-    pub fn note(&mut self, name: Option<&str>) {
+    pub(crate) fn note(&mut self, name: Option<&str>) {
         *self = match std::mem::take(self) {
             Self::Nothing => Self::One(name.map(str::to_owned)),
             Self::One(have) if have.as_deref() == name => Self::One(have),
@@ -23,7 +23,7 @@ impl Common {
     }
 
     /// The name, if there is just one.
-    pub fn one(&self) -> Option<&str> {
+    pub(crate) fn one(&self) -> Option<&str> {
         match self {
             Self::One(name) => name.as_deref(),
             Self::Nothing | Self::Several => None,

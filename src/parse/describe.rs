@@ -3,4 +3,4 @@
 mod damage;
 pub mod keys;
 pub mod reading;
-pub mod unflatten;
+pub(crate) mod unflatten;

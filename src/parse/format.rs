@@ -37,19 +37,19 @@ pub struct Context {
 /// A command at a prompt.
 #[derive(Clone, Debug, Default)]
 pub struct Typed {
-    pub(crate) text: String,
-    pub(crate) command: CommandLine,
-    pub(crate) line: u32,
+    pub text: String,
+    pub command: CommandLine,
+    pub line: u32,
     /// The host in the prompt.
-    pub(crate) host: Option<String>,
+    pub host: Option<String>,
     /// If the prompt has no host, the one that the user last logged in to.
-    pub(crate) remote: Option<String>,
-    pub(crate) shell: Shell,
+    pub remote: Option<String>,
+    pub shell: Shell,
 }
 
 impl Typed {
     /// The host on which the command ran: the one after `ssh`, else the one in the prompt.
-    pub(crate) fn target_host(&self) -> Option<&str> {
+    pub fn target_host(&self) -> Option<&str> {
         self.command.ssh_host.as_deref().or(self.host.as_deref())
     }
 }
@@ -141,13 +141,13 @@ pub struct Part {
 
 impl Part {
     /// A part without resource, namespace and issues.
-    pub fn new(format: &'static str, rows: u32, taken_for: Phrase) -> Self {
+    pub(crate) fn new(format: &'static str, rows: u32, taken_for: Phrase) -> Self {
         Self { format, sure: MatchCertainty::Certain, resource: None, namespace: None, rows, taken_for, issues: Vec::new() }
     }
 }
 
 /// One kind of output. Stateless.
-pub trait Format: Sync {
+pub(crate) trait Format: Sync {
     /// Whether this format begins at the first line ahead.
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool;
 
@@ -156,7 +156,7 @@ pub trait Format: Sync {
 }
 
 /// How a format reads.
-pub enum Opened {
+pub(crate) enum Opened {
     /// Line by line.
     Lines(Box<dyn Reading>),
     /// From the raw text, without splitting it into lines.
@@ -164,7 +164,7 @@ pub enum Opened {
 }
 
 /// A part that is being read line by line.
-pub trait Reading {
+pub(crate) trait Reading {
     /// Takes lines from the front and returns how many. The first time it takes at least one; 0 means that the part is complete.
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize;
 
@@ -178,7 +178,7 @@ pub trait Reading {
 }
 
 /// A part that is not split into lines, which may be megabytes long.
-pub trait TextReading {
+pub(crate) trait TextReading {
     /// Reads to the end of the part and releases the text.
     fn read(self: Box<Self>, window: &mut Window<'_>, sink: &mut dyn Sink) -> Part;
 }

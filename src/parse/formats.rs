@@ -12,7 +12,7 @@ macro_rules! formats {
     };
 }
 
-pub mod sentence;
+pub(crate) mod sentence;
 
 formats! {
     pub answer,
@@ -48,6 +48,6 @@ formats! {
 }
 
 /// Whether some format begins at the first line ahead.
-pub fn any_matches(look: Lookahead<'_>, context: &Context) -> bool {
+pub(crate) fn any_matches(look: Lookahead<'_>, context: &Context) -> bool {
     FORMATS.iter().any(|format| format.matches(look, context))
 }

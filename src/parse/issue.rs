@@ -1,6 +1,6 @@
 //! A line that was not recognised.
 
-pub(crate) mod damage;
+pub mod damage;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;

@@ -32,7 +32,7 @@ pub struct KubeContext {
 
 impl KubeContext {
     /// Reads the context and the namespace from a prompt.
-    pub fn read_prompt(&mut self, line: &str) {
+    pub(crate) fn read_prompt(&mut self, line: &str) {
         if let Some((context, namespace)) = after_wheel(line) {
             (self.context, self.namespace) = (Some(context.to_owned()), Some(namespace.to_owned()).filter(|it| is_name(it)));
             self.is_stale = false;
@@ -78,7 +78,7 @@ impl KubeContext {
     }
 
     /// Notes what a command selects, and adds earlier selections to it. Returns the command with explicit flags if it lacked them.
-    pub fn add_selection(&mut self, kubectl: &mut KubectlCommand, command: &Command) -> Option<String> {
+    pub(crate) fn add_selection(&mut self, kubectl: &mut KubectlCommand, command: &Command) -> Option<String> {
         let line = CommandLine::from_words(&command.words, Vec::new());
         if let Some(switch) = line.switch() {
             self.apply(switch);
@@ -143,7 +143,7 @@ fn in_brackets(line: &str) -> Option<&str> {
 }
 
 /// The kubectl command for a screen of k9s, from its title: `┌───── Pods(shop)[12] ─────┐`.
-pub fn command_of_k9s_screen(line: &str) -> Option<String> {
+pub(crate) fn command_of_k9s_screen(line: &str) -> Option<String> {
     let title = line.trim().strip_prefix('┌')?.trim_matches(['─', '┐', ' ']);
     let (kind, rest) = title.split_once('(')?;
     let namespace = rest.split_once(")[")?.0;

@@ -31,7 +31,7 @@ pub struct KubectlCommand {
     /// The container of `-c`.
     pub container: Option<String>,
     /// `--no-headers`.
-    pub no_headers: bool,
+    pub(crate) no_headers: bool,
     /// `-o jsonpath=…` and the like, which print values, not objects.
     pub values: bool,
     /// The context, kubeconfig or server in the command.
@@ -39,7 +39,7 @@ pub struct KubectlCommand {
     /// The flags that select cluster and user, with their values as typed: see `ACCESS`.
     pub access: Vec<(String, String)>,
     /// The program, if it is known to print something other than kubectl output.
-    pub foreign: Option<String>,
+    pub(crate) foreign: Option<String>,
 }
 
 /// The plural name of a resource, from any of its names: `po`, `pod`, `deployment.apps`.
@@ -111,11 +111,11 @@ const VALUES: &[&str] = &["jsonpath", "go-template", "template", "custom-columns
 
 impl KubectlCommand {
     /// Reads the words of a command.
-    pub fn parse(command: &Command) -> Self {
+    pub(crate) fn parse(command: &Command) -> Self {
         Self::new(&CommandLine::from_words(&command.words, command.pipes.clone()))
     }
 
-    pub(crate) fn new(line: &CommandLine) -> Self {
+    pub fn new(line: &CommandLine) -> Self {
         let namespace = line.option("namespace").filter(|name| is_name(name)).map(str::to_owned);
         let mut command = Self { program: line.launcher.clone(), verb: line.verb.clone(), filtered: line.is_filtered(), ..Self::default() };
         let mut operands = line.operands.iter().map(String::as_str);
@@ -181,7 +181,7 @@ impl KubectlCommand {
     }
 
     /// Whether kubectl output may follow.
-    pub fn may_show_kubectl(&self) -> bool {
+    pub(crate) fn may_show_kubectl(&self) -> bool {
         self.foreign.is_none()
     }
 

@@ -1,23 +1,23 @@
 //! Logs: of control-plane parts, kubelets, etcd, CoreDNS, network agents and applications.
 
-pub(crate) mod access;
-pub mod begin;
-pub mod clock;
+pub mod access;
+pub(crate) mod begin;
+pub(crate) mod clock;
 pub(crate) mod containers;
-pub mod event;
+pub(crate) mod event;
 pub mod level;
 pub mod line;
 mod listener;
 mod meaning;
 mod mentions;
-pub mod of_path;
-pub mod owner;
+pub(crate) mod of_path;
+pub(crate) mod owner;
 mod peer;
-pub mod program;
-pub mod reading;
+pub(crate) mod program;
+pub(crate) mod reading;
 pub mod said;
-pub mod section;
+pub(crate) mod section;
 pub mod shapes;
-pub(crate) mod timing;
-pub mod words;
-pub mod wrapped;
+pub mod timing;
+pub(crate) mod words;
+pub(crate) mod wrapped;

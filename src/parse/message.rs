@@ -6,9 +6,9 @@ use porthole_base::phrase;
 use crate::parse::record::MessageClass;
 
 /// Begins the line that a collection has in place of the output of a command that was stopped or skipped.
-pub(crate) const NOT_COLLECTED: &str = "porthole: not collected: ";
+pub const NOT_COLLECTED: &str = "porthole: not collected: ";
 /// Begins a line in which Porthole records a fact about the text that it has written.
-pub(crate) const REMARK: &str = "porthole: note: ";
+pub const REMARK: &str = "porthole: note: ";
 
 /// Beginnings of error messages.
 const ERRORS: &[&str] = &[
@@ -105,7 +105,7 @@ const CLASSES: &[(MessageClass, &[&str])] = &[
 ];
 
 /// The class of a line, if it is a message, and the namespace that an empty list names.
-pub fn classify(line: &str) -> Option<(MessageClass, Option<&str>)> {
+pub(crate) fn classify(line: &str) -> Option<(MessageClass, Option<&str>)> {
     if let Some(rest) = line.strip_prefix("No resources found") {
         let namespace = rest.strip_prefix(" in ").and_then(|it| it.strip_suffix(" namespace.").or_else(|| it.strip_suffix(" namespace")));
         return Some((MessageClass::Empty, namespace));
@@ -144,14 +144,14 @@ fn of_client(line: &str) -> Option<&str> {
 }
 
 /// Whether the line is only a notice.
-pub fn is_notice(line: &str) -> bool {
+pub(crate) fn is_notice(line: &str) -> bool {
     // The errors of an object follow on lines of their own, if it has several.
     let is_heading = line.starts_with("The ") && line.ends_with("\" is invalid:");
     is_heading || NOTICES.iter().any(|begin| line.starts_with(begin)) || line.starts_with(['I', 'W']) && of_client(line).is_some()
 }
 
 /// The description of a message.
-pub fn describe_message(class: MessageClass, namespace: Option<&str>) -> Phrase {
+pub(crate) fn describe_message(class: MessageClass, namespace: Option<&str>) -> Phrase {
     match class {
         MessageClass::Empty => match namespace {
             Some(namespace) => phrase!("an empty list (namespace {namespace})", "空列表（命名空间 {namespace}）", namespace = namespace),

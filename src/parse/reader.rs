@@ -52,7 +52,7 @@ pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sin
 }
 
 /// [`read`] for a text that continues another. It begins with the context and namespace that were selected, and leaves its own.
-pub(crate) fn read_in(
+pub fn read_in(
     selected: &mut KubeContext,
     window: &mut Window<'_>,
     path: &str,

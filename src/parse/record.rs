@@ -9,7 +9,7 @@ use crate::parse::formats::alerts::Alert;
 use crate::parse::outline::Field;
 
 /// The conditions of a node, besides Ready, that a row may have as columns of the same name.
-pub(crate) const NODE_CONDITIONS: [&str; 4] = ["DiskPressure", "MemoryPressure", "PIDPressure", "NetworkUnavailable"];
+pub const NODE_CONDITIONS: [&str; 4] = ["DiskPressure", "MemoryPressure", "PIDPressure", "NetworkUnavailable"];
 
 /// One piece of information from a text.
 #[derive(Clone, Copy)]
@@ -87,7 +87,7 @@ pub struct Listed<'a> {
 }
 
 /// A cell as a byte range of its line.
-pub type Cell = (usize, usize);
+pub(crate) type Cell = (usize, usize);
 
 /// A column: its name and the character at which it begins.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,7 +95,7 @@ pub struct Column {
     /// `RESTARTS`, `NOMINATED NODE`.
     pub name: String,
     /// First character of the column.
-    pub start: usize,
+    pub(crate) start: usize,
 }
 
 /// A row: cells by column.
@@ -110,9 +110,9 @@ pub struct Row<'a> {
     /// The headers.
     pub columns: &'a [Column],
     /// The text of the row, with wrapped lines joined.
-    pub text: &'a str,
+    pub(crate) text: &'a str,
     /// The byte range of each cell in `text`, in column order.
-    pub cells: &'a [Cell],
+    pub(crate) cells: &'a [Cell],
     /// The line or lines.
     pub span: Span,
 }
@@ -304,11 +304,11 @@ pub struct Check<'a> {
 }
 
 /// The signature of the line with which `rollout status` ends: all pods of a workload are new and available, and the old ones are gone.
-pub(crate) const ROLLOUT_DONE: &str = "rollout-done";
+pub const ROLLOUT_DONE: &str = "rollout-done";
 /// The signature of the line with which a drain ends.
-pub(crate) const DRAIN_DONE: &str = "drain-done";
+pub const DRAIN_DONE: &str = "drain-done";
 /// The same for any other wait.
-pub(crate) const WAIT_DONE: &str = "wait-done";
+pub const WAIT_DONE: &str = "wait-done";
 
 /// A line of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

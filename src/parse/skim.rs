@@ -11,7 +11,7 @@ use crate::parse::log::shapes::line;
 use crate::parse::table::header::header;
 
 /// Skimming begins when this many more lines were unrecognised than recognised.
-pub(crate) const MAX_MISSES: u32 = 300;
+pub const MAX_MISSES: u32 = 300;
 /// The last lines of an output are always read in full, because a program that fails says why at its end.
 const LAST_LINES: usize = 6;
 /// How objects, descriptions and kubectl's errors begin.

@@ -1,16 +1,16 @@
 //! Tables of `kubectl get`: headers, cells, kinds by columns, wrapped and squeezed rows.
 
-pub mod align;
-pub mod cell;
-pub mod counted;
+pub(crate) mod align;
+pub(crate) mod cell;
+pub(crate) mod counted;
 pub(crate) mod custom;
-pub mod cut;
+pub(crate) mod cut;
 pub(crate) mod delimited;
-pub mod header;
-pub mod headless;
+pub(crate) mod header;
+pub(crate) mod headless;
 pub mod kinds;
 mod marks;
 pub mod reading;
-pub mod resource;
+pub(crate) mod resource;
 mod signature;
-pub mod wrap;
+pub(crate) mod wrap;

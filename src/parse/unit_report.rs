@@ -45,10 +45,10 @@ pub enum UnitState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UnitReport {
     /// Without `.service`.
-    pub(crate) unit: String,
-    pub(crate) host: Option<String>,
-    pub(crate) state: UnitState,
+    pub unit: String,
+    pub host: Option<String>,
+    pub state: UnitState,
     /// How often it was reported, or the restart counter.
-    pub(crate) count: u32,
-    pub(crate) span: Span,
+    pub count: u32,
+    pub span: Span,
 }

@@ -17,12 +17,12 @@ const MAX_ISSUES: usize = 5;
 const MAX_COMPLAINT_LINES: u32 = 3;
 
 /// The resource of an unrecognised part that a person has written, and of one that says that something does not work.
-pub(crate) const PROSE: &str = "prose";
-pub(crate) const COMPLAINT: &str = "complaint";
+pub const PROSE: &str = "prose";
+pub const COMPLAINT: &str = "complaint";
 
 /// Adjacent lines that no format recognises.
 #[derive(Clone, Debug)]
-pub struct Unrecognised {
+pub(crate) struct Unrecognised {
     lines: (u32, u32),
     count: u32,
     first: Vec<Span>,
@@ -38,7 +38,7 @@ pub struct Unrecognised {
 }
 
 impl Unrecognised {
-    pub fn new(context: &Context) -> Self {
+    pub(crate) fn new(context: &Context) -> Self {
         Self {
             lines: (0, 0),
             count: 0,
@@ -53,7 +53,7 @@ impl Unrecognised {
     }
 
     /// Adds the first line ahead.
-    pub fn line(&mut self, look: Lookahead<'_>) {
+    pub(crate) fn line(&mut self, look: Lookahead<'_>) {
         let span = look.span(0);
         if self.count == 0 {
             self.lines.0 = span.line;
@@ -85,7 +85,7 @@ impl Unrecognised {
     }
 
     /// The part with its lines; `command` is the one above it.
-    pub fn close(self, command: Option<&str>) -> ((u32, u32), Part) {
+    pub(crate) fn close(self, command: Option<&str>) -> ((u32, u32), Part) {
         let message = match (&self.foreign, command) {
             (Some(tool), _) => phrase!(
                 "Skipped: this is output from `{tool}`, not kubectl.",
@@ -121,6 +121,6 @@ pub fn not_recognised() -> Phrase {
 }
 
 /// A part without records.
-pub fn empty_part(taken_for: Phrase, issues: Vec<Issue>) -> Part {
+pub(crate) fn empty_part(taken_for: Phrase, issues: Vec<Issue>) -> Part {
     Part { sure: MatchCertainty::Guessed, issues, ..Part::new("unknown", 0, taken_for) }
 }

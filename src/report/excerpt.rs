@@ -9,23 +9,23 @@ use crate::model::cluster::Cluster;
 use crate::report::{BlockReport, Report, SourceReport};
 
 /// Ends the command of a cut list; `290 of 10048 lines` follows.
-pub(crate) const FILTER: &str = " | grep -f incidents # ";
+pub const FILTER: &str = " | grep -f incidents # ";
 
 /// The size of the text behind an excerpt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Totals {
-    pub lines: u64,
-    pub pods: u64,
-    pub nodes: u64,
+pub struct Totals {
+    pub(crate) lines: u64,
+    pub(crate) pods: u64,
+    pub(crate) nodes: u64,
     /// 0 if the excerpt does not say.
-    pub incidents: u64,
+    pub(crate) incidents: u64,
     /// 0 if the excerpt does not say.
-    pub namespaces: u64,
+    pub(crate) namespaces: u64,
 }
 
 impl Totals {
     /// The totals of a report, or those that it carries if it is an excerpt itself.
-    pub(crate) fn of(report: &Report) -> Self {
+    pub fn of(report: &Report) -> Self {
         Self::carried_by(&report.sources).unwrap_or_else(|| Self {
             lines: report.lines(),
             pods: report.cluster.pods.len() as u64,
@@ -35,11 +35,11 @@ impl Totals {
         })
     }
 
-    pub(crate) fn carried_by(sources: &[SourceReport]) -> Option<Self> {
+    pub fn carried_by(sources: &[SourceReport]) -> Option<Self> {
         sources.iter().flat_map(|it| &it.blocks).find_map(Self::in_block)
     }
 
-    pub(crate) fn in_block(block: &BlockReport) -> Option<Self> {
+    pub fn in_block(block: &BlockReport) -> Option<Self> {
         let number = |words: Option<&str>, unit: &str| words?.strip_suffix(unit)?.parse().ok();
         let mut parts = remark(block)?.strip_prefix("of ")?.split(", ");
         let (lines, pods, nodes) = (number(parts.next(), " lines")?, number(parts.next(), " pods")?, number(parts.next(), " nodes")?);
@@ -48,7 +48,7 @@ impl Totals {
     }
 
     /// A command with an empty output that carries the totals. It has the context of the other commands, so that it is of their cluster.
-    pub(crate) fn to_text(self, cluster: &Cluster) -> String {
+    pub fn to_text(self, cluster: &Cluster) -> String {
         let flags = cluster.access.iter().filter(|(flag, _)| flag != "--kubeconfig");
         let context: String = flags.flat_map(|(flag, name)| [" ", flag, " ", name]).collect();
         let Self { lines, pods, nodes, incidents, namespaces } = self;
@@ -61,7 +61,7 @@ impl Totals {
         format!("$ kubectl get events{context}{FILTER}of {lines} lines, {pods} pods, {nodes} nodes{several}\nNo resources found\n")
     }
 
-    pub(crate) fn notice(self) -> Phrase {
+    pub fn notice(self) -> Phrase {
         let size = match (self.pods, self.nodes) {
             (0, _) => Phrase::default(),
             (pods, 0) => phrase!(" and {pods} ‹pod|pods›", "、{pods} 个 Pod", pods = pods),
@@ -84,24 +84,24 @@ impl Totals {
 }
 
 /// The kept and the original number of lines of the cut lists.
-pub(crate) fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
+pub fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
     let counts = remarks(sources).filter_map(|it| it.strip_suffix(" lines")?.split_once(" of "));
     let counts = counts.filter_map(|(kept, all)| Some((kept.parse().ok()?, all.parse().ok()?)));
     counts.reduce(|a: (u64, u64), b| (a.0.saturating_add(b.0), a.1.saturating_add(b.1)))
 }
 
 /// Whether these inputs are the link for some incidents.
-pub(crate) fn is_incident_excerpt(sources: &[SourceReport]) -> bool {
+pub fn is_incident_excerpt(sources: &[SourceReport]) -> bool {
     Totals::carried_by(sources).is_some()
 }
 
 /// Whether objects were left out before the text was shared, so that counting them would mislead.
-pub(crate) fn is_excerpt(sources: &[SourceReport]) -> bool {
+pub fn is_excerpt(sources: &[SourceReport]) -> bool {
     remarks(sources).next().is_some()
 }
 
 /// The command of a block as the sender ran it: without the mark of a cut list, and none for the block that carries the totals.
-pub(crate) fn typed_command(block: &BlockReport) -> Option<&str> {
+pub fn typed_command(block: &BlockReport) -> Option<&str> {
     let command = block.command.as_deref().filter(|_| Totals::in_block(block).is_none())?;
     Some(command.rsplit_once(FILTER).map_or(command, |(typed, _)| typed))
 }

@@ -12,7 +12,7 @@ use crate::parse::describe::reading::description_of;
 use crate::report::{ANSWER, BlockReport, SourceReport};
 
 #[derive(Default)]
-pub(crate) struct Outputs<'a> {
+pub struct Outputs<'a> {
     /// The blocks that show their command.
     typed: Vec<(Request, &'a BlockReport)>,
     /// Positions in `typed`, by each argument and by all arguments.
@@ -26,7 +26,7 @@ pub(crate) struct Outputs<'a> {
 }
 
 impl<'a> Outputs<'a> {
-    pub(crate) fn new(sources: &'a [SourceReport]) -> Self {
+    pub fn new(sources: &'a [SourceReport]) -> Self {
         let mut outputs = Self::default();
         for block in sources.iter().flat_map(|source| &source.blocks) {
             if let Some(command) = block.whole.as_deref().or(block.command.as_deref()) {
@@ -62,16 +62,16 @@ impl<'a> Outputs<'a> {
     }
 
     /// Whether they contain everything that a step would print, on its node. A step that makes changes is never redundant.
-    pub(crate) fn has_output_of(&self, diagnosis: &Diagnosis, step: &Step) -> bool {
+    pub fn has_output_of(&self, diagnosis: &Diagnosis, step: &Step) -> bool {
         step.safe && self.contains(&step.command) && !was_run_on_other_node(diagnosis, step)
     }
 
     /// Whether a command was run, or its output is part of a broader one, such as a collection's list of all pods.
-    pub(crate) fn is_redundant(&self, command: &str) -> bool {
+    pub fn is_redundant(&self, command: &str) -> bool {
         self.was_run(command) || !command.is_empty() && self.contains(command)
     }
 
-    pub(crate) fn was_run(&self, command: &str) -> bool {
+    pub fn was_run(&self, command: &str) -> bool {
         let command = Request::parse(command);
         let words = &command.arguments;
         let with_rarest_word = words.iter().map(|word| self.by_word.get(word)).min_by_key(|places| places.map(Vec::len)).flatten();
@@ -83,7 +83,7 @@ impl<'a> Outputs<'a> {
     }
 
     /// Whether the user has answered yes to the question about a command's output.
-    pub(crate) fn is_confirmed(&self, command: &str) -> bool {
+    pub fn is_confirmed(&self, command: &str) -> bool {
         self.confirmed.iter().any(|typed| Request::parse(command).was_run_as(typed))
     }
 

@@ -59,7 +59,8 @@ impl Session {
     }
 
     /// The corrections and dismissals that apply to this session.
-    pub(crate) fn notes(&self) -> (Vec<Correction>, Vec<Dismissal>) {
+    #[doc(hidden)]
+    pub fn notes(&self) -> (Vec<Correction>, Vec<Dismissal>) {
         (self.corrections.clone(), self.dismissals.clone())
     }
 }

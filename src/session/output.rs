@@ -6,7 +6,8 @@ use crate::session::{Input, Session};
 
 impl Session {
     /// Adds an input below a command. One that is no text is added as it is.
-    pub(crate) fn add_output(&mut self, name: &str, origin: Box<dyn Origin>, command: &str) {
+    #[doc(hidden)]
+    pub fn add_output(&mut self, name: &str, origin: Box<dyn Origin>, command: &str) {
         let mut text = format!("$ {command}\n");
         if self.decode(origin.as_ref(), &mut text).is_none() {
             return self.add_origin(name, origin);
@@ -15,7 +16,8 @@ impl Session {
     }
 
     /// Whether the first line of an input is not the user's.
-    pub(crate) fn has_added_command(&self, input: usize) -> bool {
+    #[doc(hidden)]
+    pub fn has_added_command(&self, input: usize) -> bool {
         self.inputs.get(input).is_some_and(|input| input.has_added_command)
     }
 

@@ -15,7 +15,7 @@ const TOP_LINES: u32 = 3;
 
 /// What kubectl may have printed, from the weakest sign to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Output {
+pub enum Output {
     /// An error in plain words, which a person could have written too.
     Sentence,
     /// A log line or an error of kubectl.
@@ -25,7 +25,7 @@ pub(crate) enum Output {
 }
 
 /// Whether a text begins like kubectl output of at least this kind. A manifest does not, because it is kubectl's input.
-pub(crate) fn begins_like_output(text: &[u8], weakest: Output) -> bool {
+pub fn begins_like_output(text: &[u8], weakest: Output) -> bool {
     let mut head = text.get(..HEAD_LEN).unwrap_or(text);
     let file = File { id: SourceId::default(), input: 0, name: String::new(), role: Role::Text, selected: KubeContext::default() };
     let content = Content { bytes: &mut head, is_cut: &|| false };
@@ -61,7 +61,7 @@ fn is_at_top(block: &BlockReport) -> bool {
 }
 
 /// Whether the beginning of a file has the fields of a Kubernetes object at its top level.
-pub(crate) fn declares_objects(head: &[u8]) -> bool {
+pub fn declares_objects(head: &[u8]) -> bool {
     has_field(head, "apiVersion") && has_field(head, "kind")
 }
 

@@ -28,21 +28,21 @@ pub(super) struct Progress<'a> {
 }
 
 impl<'a> Progress<'a> {
-    pub fn new(callback: Option<&'a mut Callback>, total: u64) -> Self {
+    pub(crate) fn new(callback: Option<&'a mut Callback>, total: u64) -> Self {
         let zero = || Cell::new(0);
         let (callback, cancelled) = (RefCell::new(callback), Cell::new(false));
         Self { callback, total, read: zero(), end: zero(), new_input: zero(), new_text: zero(), cancelled }
     }
 
     /// Begins the next input. What was skipped of the previous one counts as read.
-    pub fn watch<'b>(&'b self, origin: &'b dyn Origin) -> Watched<'b, 'a> {
+    pub(crate) fn watch<'b>(&'b self, origin: &'b dyn Origin) -> Watched<'b, 'a> {
         self.read.set(self.end.get());
         self.end.set(self.end.get().saturating_add(origin.size()));
         Watched { origin, progress: self }
     }
 
     /// Counts the bytes of a text as they are read.
-    pub fn count<'b>(&'b self, text: &'b mut dyn Read) -> Counted<'b, 'a> {
+    pub(crate) fn count<'b>(&'b self, text: &'b mut dyn Read) -> Counted<'b, 'a> {
         Counted { text, progress: self }
     }
 
@@ -60,7 +60,7 @@ impl<'a> Progress<'a> {
     }
 
     /// The bytes read and the bytes in total, if the callback has cancelled reading.
-    pub fn cancelled(&self) -> Option<(u64, u64)> {
+    pub(crate) fn cancelled(&self) -> Option<(u64, u64)> {
         self.cancelled.get().then(|| (self.read.get(), self.total))
     }
 }

@@ -24,7 +24,8 @@ impl Session {
     }
 
     /// Like [`Self::line_text`]. `rewrite` gets each line with its number, before it is joined or shortened.
-    pub(crate) fn quote(&self, span: Span, rewrite: &dyn Fn(u32, String) -> String) -> (String, u32, String) {
+    #[doc(hidden)]
+    pub fn quote(&self, span: Span, rewrite: &dyn Fn(u32, String) -> String) -> (String, u32, String) {
         let Some(source) = self.source(span.source.0) else { return (String::new(), 0, String::new()) };
         let around = || Some(rewrite(span.line, self.recurring.apply(excerpt(source, span, self.secrets(source))?.into()).into_owned()));
         let read = |from: u32, to: u32| -> Vec<String> {

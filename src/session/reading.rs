@@ -79,7 +79,7 @@ pub(super) struct Reading<'a> {
 }
 
 impl<'a> Reading<'a> {
-    pub fn new(settings: Settings<'a>, builder: Builder, first: u32, left: Amounts, selection: Selection) -> Self {
+    pub(crate) fn new(settings: Settings<'a>, builder: Builder, first: u32, left: Amounts, selection: Selection) -> Self {
         let (sources, reports, notices) = (Vec::new(), Vec::new(), Vec::new());
         let (choices, skipped) = (Vec::new(), BTreeMap::new());
         Self {
@@ -101,7 +101,7 @@ impl<'a> Reading<'a> {
     }
 
     /// Whether later files showed that an earlier one should have been skipped, or belongs to a Kustomization.
-    pub fn chose_wrongly(&mut self) -> bool {
+    pub(crate) fn chose_wrongly(&mut self) -> bool {
         self.selection.find_roots(&self.choices.iter().map(|(path, ..)| path.as_str()).collect());
         self.stopped_at.is_none() && self.choices.iter().any(|(path, is_shared, choice)| self.selection.choose(path, *is_shared) != *choice)
     }
@@ -129,7 +129,7 @@ impl<'a> Reading<'a> {
     }
 
     /// Reads all inputs.
-    pub fn run(&mut self, inputs: &[Input], progress: &Progress<'_>, scheduler: &mut dyn Scheduler) {
+    pub(crate) fn run(&mut self, inputs: &[Input], progress: &Progress<'_>, scheduler: &mut dyn Scheduler) {
         for (at, input) in inputs.iter().enumerate() {
             let origin = progress.watch(input.origin.as_ref());
             let is_shared = is_shared_file(input.origin.as_ref());
@@ -179,7 +179,7 @@ impl<'a> Reading<'a> {
     }
 
     /// Reads the next text on this thread.
-    pub fn read(&mut self, file: File, content: Content<'_>) {
+    pub(crate) fn read(&mut self, file: File, content: Content<'_>) {
         if self.stopped_at.is_none() {
             let (builder, outcome) = read_text(self.settings, file, content, self.left, self.may_keep);
             self.append(builder, outcome);
@@ -187,7 +187,7 @@ impl<'a> Reading<'a> {
     }
 
     /// Adds the next text, which must fit into what is left of the budget.
-    pub fn append(&mut self, builder: Builder, outcome: Outcome) {
+    pub(crate) fn append(&mut self, builder: Builder, outcome: Outcome) {
         let Outcome { mut source, report, used, stop, is_partial, folded_events, selected } = outcome;
         if self.builder.is_paste(&source.name) {
             self.selected = selected;
@@ -218,12 +218,12 @@ impl<'a> Reading<'a> {
     }
 
     /// The folders and archives in which a document was skipped. It may hold the output that shows the fault.
-    pub fn folders_with_documents(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn folders_with_documents(&self) -> impl Iterator<Item = &str> {
         self.skipped.iter().filter(|(_, (_, counts))| counts.contains_key(&Skip::Document)).map(|(folder, _)| folder.as_str())
     }
 
     /// Adds the notices as sources, after all texts, so that they do not change the numbers of those.
-    pub fn add_notices(&mut self) {
+    pub(crate) fn add_notices(&mut self) {
         for (folder, (input, counts)) in std::mem::take(&mut self.skipped) {
             self.add_problem(input, folder + "/", summary(counts.into_iter()));
         }

@@ -54,7 +54,8 @@ impl Session {
     }
 
     /// Masks the input's secrets in a text that is not part of the input.
-    pub(crate) fn mask_known_secrets(&self, text: &str) -> String {
+    #[doc(hidden)]
+    pub fn mask_known_secrets(&self, text: &str) -> String {
         self.recurring.apply(self.inherited_secrets.apply(text.into())).into_owned()
     }
 

@@ -34,7 +34,7 @@ pub(super) enum Stop {
 
 impl Stop {
     /// The notice for the file where reading stopped; `None` for a refusal that only skips one entry.
-    pub fn notice(self, name: &str) -> Option<Phrase> {
+    pub(crate) fn notice(self, name: &str) -> Option<Phrase> {
         let (why, command) = match self {
             Self::Budget(resource, limit) => over_budget(resource, limit),
             Self::TextSize => (phrase!("the text is larger than 4 GiB", "文本超过 4 GiB"), END_OF_LOG),

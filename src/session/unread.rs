@@ -31,7 +31,7 @@ pub(super) fn unrendered(sources: &[SourceReport], first: u32) -> Vec<Unrendered
 }
 
 /// Whether charts or overlays were skipped, and nothing else was understood.
-pub(crate) fn has_only_unrendered(sources: &[SourceReport]) -> bool {
+pub fn has_only_unrendered(sources: &[SourceReport]) -> bool {
     let mut formats = sources.iter().flat_map(|source| &source.blocks).map(|block| block.format.as_str());
     formats.clone().any(|format| format == UNRENDERED)
         && formats.all(|format| matches!(format, UNRENDERED | super::text::KUSTOMIZATION | "unknown"))

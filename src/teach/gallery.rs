@@ -70,7 +70,7 @@ impl Topic {
     pub const ALL: [Self; 5] = [Self::Workloads, Self::Scheduling, Self::Networking, Self::Storage, Self::Cluster];
 
     /// The spelling used in `story.txt`.
-    pub fn id(self) -> &'static str {
+    pub(crate) fn id(self) -> &'static str {
         match self {
             Self::Workloads => "workloads",
             Self::Scheduling => "scheduling",

@@ -15,12 +15,12 @@ use crate::model::part::PartId;
 use crate::whatif::Course;
 
 mod case;
-pub(crate) mod journeys;
+pub mod journeys;
 mod parts;
-mod questions;
-pub(crate) mod short_class;
+pub mod questions;
+pub mod short_class;
 mod spoilers;
-mod steps;
+pub mod steps;
 mod texts;
 
 pub use questions::{every_question, questions};
@@ -99,7 +99,7 @@ impl Step {
     }
 
     /// Whether its answers are the steps of its path.
-    pub(crate) fn follows_journey(&self) -> bool {
+    pub fn follows_journey(&self) -> bool {
         self.id.starts_with("follow-")
     }
 
@@ -109,7 +109,7 @@ impl Step {
     }
 
     /// Whether the class has to find the parts that it is about, so that pointing at them would be the answer.
-    pub(crate) fn asks_for_parts(&self) -> bool {
+    pub fn asks_for_parts(&self) -> bool {
         matches!(self.id.as_str(), "what-is-broken" | "incident" | "overlooked")
     }
 }
@@ -191,7 +191,7 @@ pub struct Choice {
 
 impl Covered {
     /// An answer with the lines that show it.
-    pub fn new(text: Phrase, evidence: Vec<Evidence>) -> Self {
+    pub(crate) fn new(text: Phrase, evidence: Vec<Evidence>) -> Self {
         Self { text, brief: Phrase::default(), evidence }
     }
 }

@@ -3,12 +3,12 @@
 use crate::whatif::Course;
 use crate::whatif::situation::Situation;
 
-pub mod address;
+pub(crate) mod address;
 mod datastore;
 mod leader;
 mod quorum;
 
-pub use quorum::why;
+pub(crate) use quorum::why;
 
 /// Adds the effects on the control plane to a course.
 pub(super) fn describe(s: &Situation<'_>, course: &mut Course) {

@@ -11,7 +11,7 @@ use crate::whatif::listed::is_listed;
 
 /// What replaces a lost pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Controller {
+pub(crate) enum Controller {
     /// A ReplicaSet or similar, which replaces the pod immediately on any node.
     Replicas,
     /// A StatefulSet, which waits until the old pod is confirmed gone.
@@ -27,7 +27,7 @@ pub enum Controller {
 }
 
 /// The controller of a pod, by its owner, else by what the text lists, else by its name.
-pub fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
+pub(crate) fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
     if pod.owner.is_none() {
         let is_bound = pod.component.as_ref().is_some_and(|component| component.placement != Placement::Replicas);
         if is_bound || pod.annotations.contains_key("kubernetes.io/config.mirror") {
@@ -53,7 +53,7 @@ pub fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
 
 /// Whether a pod's Job replaces it only after it has fully terminated; `None` unless the Job was pasted as YAML or JSON.
 /// Source: `JobSpec.podReplacementPolicy`, which is always `Failed` with a `podFailurePolicy`.
-pub fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
+pub(crate) fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
     let name = parent_of(cluster, pod)?.name;
     let job = cluster.others.get(&ObjectRef { kind: Kind::Job, namespace: pod.id.namespace.clone(), name: name.to_owned() })?;
     job.at("metadata.name")?;

@@ -14,7 +14,7 @@ use crate::whatif::situation::Situation;
 use crate::whatif::{Fate, sources};
 
 /// The description of a group of pods with the same outcome.
-pub struct Description {
+pub(crate) struct Description {
     /// What happens to the pods.
     pub what: Phrase,
     /// The rule that causes it; empty if the general eviction rule applies.
@@ -30,7 +30,7 @@ pub struct Description {
 }
 
 /// Describes pods that share the outcome `end`. `unsure` is set if their placement rests on assumptions.
-pub fn description(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -> Description {
+pub(crate) fn description(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -> Description {
     let all = names(pods.iter().map(|it| it.pod));
     let holders: Vec<&str> =
         pods.iter().filter_map(|it| it.pod.node.as_ref()).map(|it| it.value.as_str()).collect::<BTreeSet<_>>().into_iter().collect();

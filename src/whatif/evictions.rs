@@ -16,7 +16,7 @@ const UNHEALTHY_PERCENT: usize = 55;
 
 /// How the node controller limits evictions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum EvictionLimit {
+pub(crate) enum EvictionLimit {
     /// The normal rate: one node every 10 seconds.
     None,
     /// One node every 100 seconds.
@@ -34,7 +34,7 @@ pub enum EvictionLimit {
 
 /// For each zone, the number of nodes and how many of them are already not ready.
 #[derive(Debug)]
-pub struct Zones {
+pub(crate) struct Zones {
     zones: BTreeMap<String, (usize, usize)>,
     /// Whether all nodes are in the text.
     pub complete: bool,
@@ -53,7 +53,7 @@ fn counts(node: &Node) -> bool {
 
 impl Zones {
     /// Counts the nodes of a cluster.
-    pub fn new(cluster: &Cluster) -> Self {
+    pub(crate) fn new(cluster: &Cluster) -> Self {
         let mut zones: BTreeMap<String, (usize, usize)> = BTreeMap::new();
         for node in cluster.nodes.values().filter(|node| counts(node)) {
             let zone = zones.entry(zone(node)).or_default();
@@ -64,7 +64,7 @@ impl Zones {
     }
 
     /// The limit for the zone of the first `silent` node, once all of those nodes stop reporting.
-    pub fn eviction_limit(&self, cluster: &Cluster, silent: &BTreeSet<&str>) -> EvictionLimit {
+    pub(crate) fn eviction_limit(&self, cluster: &Cluster, silent: &BTreeSet<&str>) -> EvictionLimit {
         let mut after = self.zones.clone();
         let lost: Vec<&Node> = silent.iter().filter_map(|name| cluster.nodes.get(*name)).filter(|node| counts(node)).collect();
         for node in lost.iter().filter(|node| node.is_ready() != Some(false)) {

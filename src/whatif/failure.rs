@@ -80,7 +80,7 @@ impl What {
     }
 
     /// Whether it is about one node, zone or pod.
-    pub fn needs_name(self) -> bool {
+    pub(crate) fn needs_name(self) -> bool {
         !matches!(self, Self::Scheduler | Self::Controllers | Self::Balancer | Self::Dns)
     }
 }
@@ -151,7 +151,7 @@ impl Failure {
 }
 
 /// `What if worker-1, worker-2 lose power, and cluster DNS stops?`
-pub(crate) fn question(failures: &[Failure]) -> Phrase {
+pub fn question(failures: &[Failure]) -> Phrase {
     let nodes: Vec<&str> = failures.iter().filter(|it| it.what == What::Power).map(|it| it.of.as_str()).collect();
     let (together, others): (Vec<&Failure>, Vec<&Failure>) = failures.iter().partition(|it| it.what == What::Power && nodes.len() > 1);
     let mut all: Vec<Phrase> = Vec::new();
@@ -164,13 +164,13 @@ pub(crate) fn question(failures: &[Failure]) -> Phrase {
 }
 
 /// The names of all nodes that the text shows.
-pub fn node_names(cluster: &Cluster) -> Set<&str> {
+pub(crate) fn node_names(cluster: &Cluster) -> Set<&str> {
     let members = cluster.topology.control_plane.iter().map(|it| &it.node);
     order::set(cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str))
 }
 
 /// The names of all zones that the text shows.
-pub fn zone_names(cluster: &Cluster) -> Set<String> {
+pub(crate) fn zone_names(cluster: &Cluster) -> Set<String> {
     order::set(cluster.nodes.values().filter_map(|node| node_group::value(node, "zone")))
 }
 
@@ -198,7 +198,7 @@ fn unknown(word: &str) -> Phrase {
 }
 
 /// Checks that the failure's node, zone or pod appears in the text.
-pub fn is_there(cluster: &Cluster, failure: &Failure) -> Result<(), Phrase> {
+pub(crate) fn is_there(cluster: &Cluster, failure: &Failure) -> Result<(), Phrase> {
     let of = failure.of.as_str();
     if failure.what == What::Zone {
         let zones = zone_names(cluster);

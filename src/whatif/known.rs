@@ -20,25 +20,25 @@ use crate::whatif::timing::Times;
 
 /// Facts about a cluster that all simulations share, computed once.
 pub struct Known<'a> {
-    pub cluster: &'a Cluster,
+    pub(crate) cluster: &'a Cluster,
     /// Its workloads with their pods.
-    pub replicas: Replicas<'a>,
-    pub zones: Zones,
-    pub times: Times,
+    pub(crate) replicas: Replicas<'a>,
+    pub(crate) zones: Zones,
+    pub(crate) times: Times,
     /// The names of its nodes.
-    pub nodes: Set<&'a str>,
+    pub(crate) nodes: Set<&'a str>,
     /// The nodes that are reserved for the control plane.
-    pub closed: BTreeSet<&'a str>,
+    pub(crate) closed: BTreeSet<&'a str>,
     /// The schedulable nodes.
-    pub spots: Vec<Spot<'a>>,
+    pub(crate) spots: Vec<Spot<'a>>,
     /// The scheduling rules between its pods.
-    pub neighbours: Neighbours<'a>,
+    pub(crate) neighbours: Neighbours<'a>,
     /// Whether the paste lists all pods.
-    pub lists_pods: bool,
+    pub(crate) lists_pods: bool,
     /// Whether the paste lists all nodes.
-    pub lists_nodes: bool,
+    pub(crate) lists_nodes: bool,
     /// Whether to assume that the other nodes have enough capacity, which is slow to check in a large cluster.
-    pub assumes_capacity: bool,
+    pub(crate) assumes_capacity: bool,
 }
 
 impl<'a> Known<'a> {
@@ -64,7 +64,7 @@ impl<'a> Known<'a> {
 
 /// A schedulable node.
 #[derive(Clone, Copy)]
-pub struct Spot<'a> {
+pub(crate) struct Spot<'a> {
     pub name: &'a str,
     pub node: Option<&'a Node>,
     /// The free amount of each of `RESOURCES`, if known.
@@ -75,7 +75,7 @@ pub struct Spot<'a> {
 
 impl Spot<'_> {
     /// Whether the paste shows the node's capacity, labels and taints.
-    pub fn is_shown(&self) -> bool {
+    pub(crate) fn is_shown(&self) -> bool {
         !self.free.contains(&None) && self.node.is_some_and(|it| !it.labels.is_empty() && it.taints.is_some())
     }
 }

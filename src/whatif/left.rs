@@ -19,7 +19,7 @@ const MAX_NAMES: usize = 5;
 
 /// The outcome for a pod whose node is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum End<'a> {
+pub(crate) enum End<'a> {
     /// A replacement starts, for example on this node.
     Moves(&'a str),
     /// A replacement is created, but cannot be scheduled.
@@ -48,7 +48,7 @@ pub enum End<'a> {
 
 impl End<'_> {
     /// Whether a replacement needs manual intervention.
-    pub fn is_stuck(self) -> bool {
+    pub(crate) fn is_stuck(self) -> bool {
         matches!(
             self,
             Self::NoRoom(_) | Self::Held | Self::Local | Self::Waits | Self::JobWaits | Self::Unstarted | Self::Bare | Self::Stays
@@ -57,7 +57,7 @@ impl End<'_> {
 }
 
 /// A pod of a lost node.
-pub struct Left<'a> {
+pub(crate) struct Left<'a> {
     pub pod: &'a Pod,
     pub end: End<'a>,
     /// Seconds for which it tolerates an unreachable node.
@@ -65,7 +65,7 @@ pub struct Left<'a> {
 }
 
 /// Determines the outcome for each pod on `nodes`, reserving `room` for the replacements.
-pub fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) -> Vec<Left<'a>> {
+pub(crate) fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) -> Vec<Left<'a>> {
     let pods = nodes.iter().flat_map(|node| known.cluster.pods_on(node)).filter(|pod| !pod.is_over());
     pods.map(|pod| {
         let by = controller(known.cluster, pod);
@@ -95,13 +95,13 @@ pub fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) ->
 }
 
 /// The workloads of some pods, each once: `shop/cart, shop/web`.
-pub fn names<'a>(pods: impl Iterator<Item = &'a Pod>) -> Phrase {
+pub(crate) fn names<'a>(pods: impl Iterator<Item = &'a Pod>) -> Phrase {
     let all: BTreeSet<String> = pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))).collect();
     abbreviated(&all.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// The first names of a list, and how many more there are.
-pub fn abbreviated(names: &[&str]) -> Phrase {
+pub(crate) fn abbreviated(names: &[&str]) -> Phrase {
     // "and 1 more" would be no shorter than the name itself.
     let shown = if names.len() > MAX_NAMES + 1 { MAX_NAMES } else { names.len() };
     let first = names.get(..shown).unwrap_or_default().join(", ");

@@ -6,7 +6,7 @@ use porthole_base::kind::Kind;
 use crate::model::cluster::Cluster;
 
 /// Whether all objects of a kind in a namespace are listed; `None` means all namespaces.
-pub fn is_listed(cluster: &Cluster, kind: &Kind, namespace: Option<&str>) -> bool {
+pub(crate) fn is_listed(cluster: &Cluster, kind: &Kind, namespace: Option<&str>) -> bool {
     cluster.scope.covering(kind, namespace).is_some()
         || cluster.provenance.origins.iter().any(|it| it.typed.verb == "get" && lists_among_others(&it.typed, kind))
 }

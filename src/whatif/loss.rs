@@ -26,7 +26,7 @@ use crate::whatif::users::{Impact, Tier, Workload, impact, ready_siblings};
 use crate::whatif::{Course, Loss};
 
 /// The pods on lost nodes, and the workloads that they belong to.
-pub struct Lost<'a> {
+pub(crate) struct Lost<'a> {
     pub left: Vec<Left<'a>>,
     /// Workloads without any ready pod now.
     pub gone: Vec<Workload<'a>>,
@@ -41,7 +41,7 @@ pub struct Lost<'a> {
 }
 
 /// Determines what is lost with the failed nodes.
-pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
+pub(crate) fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let lost = s.lost();
     let silent: BTreeSet<&str> = lost.iter().chain(&s.control.stranded).copied().collect();
     let eviction_limit = if lost.is_empty() { EvictionLimit::None } else { s.known.zones.eviction_limit(s.known.cluster, &silent) };
@@ -78,7 +78,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
 }
 
 /// Summarises the loss as numbers.
-pub fn loss(s: &Situation<'_>, lost: &Lost<'_>) -> Loss {
+pub(crate) fn loss(s: &Situation<'_>, lost: &Lost<'_>) -> Loss {
     let count = |stuck: bool| u32::try_from(lost.gone.iter().filter(|it| it.stuck == stuck).count()).unwrap_or(u32::MAX);
     let vital = lost.gone.iter().any(|it| matches!(it.role, Some(Role::Dns | Role::Ingress)));
     let grave = if !s.control.writes() {
@@ -98,7 +98,7 @@ pub fn loss(s: &Situation<'_>, lost: &Lost<'_>) -> Loss {
 }
 
 /// What is lost, in words: what users lose, then the control plane, then add-ons.
-pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
+pub(crate) fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
     let mut sentences = lost.impact.sentences.clone();
     let cluster = s.known.cluster;
     let is_all_off =
@@ -182,7 +182,7 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
 }
 
 /// Lists the workloads that keep running with fewer pods, except those that users cannot reach or whose calls fail.
-pub fn keeps(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
+pub(crate) fn keeps(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
     let is_wide = lost.impact.is_wide || s.failures.iter().any(|it| it.what == What::Dns);
     let suffers = |it: &Workload<'_>| (is_wide && it.tier == Tier::Application) || lost.impact.callers.contains(&it.name);
     let working: Vec<&str> = lost.kept.iter().filter(|it| !suffers(it)).map(|it| it.name.as_str()).collect();

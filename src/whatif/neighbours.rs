@@ -16,10 +16,10 @@ const AFFINITY: &str = "affinity.podAffinity.requiredDuringSchedulingIgnoredDuri
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The pods that have left their node, each with the node of its replacement, if it has one.
-pub type Moved<'a> = BTreeMap<&'a ObjectRef, Option<&'a str>>;
+pub(crate) type Moved<'a> = BTreeMap<&'a ObjectRef, Option<&'a str>>;
 
 /// The rules of all pods that were pasted as YAML or JSON.
-pub struct Neighbours<'a> {
+pub(crate) struct Neighbours<'a> {
     cluster: &'a Cluster,
     /// One pod spec for each controller or bare pod.
     specs: BTreeMap<&'a ObjectRef, &'a Field>,
@@ -29,7 +29,7 @@ pub struct Neighbours<'a> {
 
 /// Where one pod may run.
 #[derive(Default)]
-pub struct Rules<'a> {
+pub(crate) struct Rules<'a> {
     /// Topology keys with a value that the node must not have.
     forbidden: Vec<(&'a str, &'a str)>,
     /// Topology keys with the values of which the node must have one.
@@ -40,7 +40,7 @@ pub struct Rules<'a> {
 
 impl Rules<'_> {
     /// Whether the pod may run on a node. A node whose labels are not shown passes.
-    pub fn allow(&self, cluster: &Cluster, node: &str) -> bool {
+    pub(crate) fn allow(&self, cluster: &Cluster, node: &str) -> bool {
         let has_labels = cluster.nodes.get(node).is_some_and(|it| !it.labels.is_empty());
         !self.occupied.contains(&node)
             && self.forbidden.iter().all(|(key, value)| domain(cluster, node, key) != Some(*value))
@@ -50,7 +50,7 @@ impl Rules<'_> {
 
 impl<'a> Neighbours<'a> {
     /// Reads the rules once.
-    pub fn new(cluster: &'a Cluster) -> Self {
+    pub(crate) fn new(cluster: &'a Cluster) -> Self {
         let objects = cluster.graph.of_kind("Pod").iter().filter(|it| it.is_editable());
         let specs: BTreeMap<&'a ObjectRef, &'a Field> =
             objects.filter_map(|it| Some((owner(cluster.pods.get(&it.id)?), it.root.get("spec")?))).collect();
@@ -64,7 +64,7 @@ impl<'a> Neighbours<'a> {
     }
 
     /// Whether the paste shows all scheduling rules of a pod, and all of them are modelled.
-    pub fn is_decidable(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_decidable(&self, pod: &Pod) -> bool {
         let is_unmodelled = |path: &str, value: &str| {
             path.contains(".required") && path.contains(".namespaceSelector.")
                 || path.starts_with("resourceClaims.")
@@ -75,7 +75,7 @@ impl<'a> Neighbours<'a> {
     }
 
     /// The rules for the replacement of a pod. `is_open` says whether a node still accepts pods.
-    pub fn rules(&self, pod: &'a Pod, moved: &Moved<'a>, is_open: &dyn Fn(&str) -> bool) -> Rules<'a> {
+    pub(crate) fn rules(&self, pod: &'a Pod, moved: &Moved<'a>, is_open: &dyn Fn(&str) -> bool) -> Rules<'a> {
         let cluster = self.cluster;
         let node_of = |other: &'a Pod| -> Option<&'a str> {
             let current = other.node.as_ref().filter(|_| !other.is_over()).map(|it| it.value.as_str());

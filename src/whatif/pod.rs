@@ -38,7 +38,7 @@ fn others<'a>(known: &Known<'a>, pod: &'a Pod) -> Option<(Serving<'a>, usize)> {
 }
 
 /// One failure for each DNS, ingress or storage pod that has no other ready replica.
-pub fn alone(known: &Known<'_>) -> Vec<Failure> {
+pub(crate) fn alone(known: &Known<'_>) -> Vec<Failure> {
     let needed = |pod: &&Pod| {
         let own = pod.component.as_ref().filter(|it| it.placement == Placement::Replicas);
         own.is_some_and(|it| NEEDED.contains(&it.role)) && pod.is_ready() == Some(true)
@@ -48,18 +48,18 @@ pub fn alone(known: &Known<'_>) -> Vec<Failure> {
 }
 
 /// The pods that the failures name.
-pub fn stopped<'a>(s: &Situation<'a>) -> Vec<&'a Pod> {
+pub(crate) fn stopped<'a>(s: &Situation<'a>) -> Vec<&'a Pod> {
     s.failures.iter().filter_map(|it| pod(s.known, it)).collect()
 }
 
 /// The workloads that have no ready pod besides the one that stops.
-pub fn down<'a>(s: &Situation<'a>) -> Vec<Workload<'a>> {
+pub(crate) fn down<'a>(s: &Situation<'a>) -> Vec<Workload<'a>> {
     let workloads = stopped(s).into_iter().filter(|pod| !is_of_node(pod)).filter_map(|pod| others(s.known, pod));
     workloads.filter(|(_, ready)| *ready == 0).map(|(workload, _)| Workload::new(workload, false)).collect()
 }
 
 /// What is lost by the pods that stop, as numbers and in words.
-pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
+pub(crate) fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
     let (mut loss, mut sentences) = (Loss::default(), Vec::new());
     for pod in s.failures.iter().filter_map(|it| pod(s.known, it)) {
         loss.pods += 1;

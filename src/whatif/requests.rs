@@ -10,10 +10,10 @@ use crate::model::quantity::milli;
 use crate::model::query::node_fit::{allocatable, request};
 
 /// The resources that every node has.
-pub const RESOURCES: [&str; 3] = ["cpu", "memory", "pods"];
+pub(crate) const RESOURCES: [&str; 3] = ["cpu", "memory", "pods"];
 
 /// A pod's request, from its spec or from the description of its node; `None` if the paste shows neither.
-pub fn requested(cluster: &Cluster, pod: &Pod, resource: &str) -> Option<i64> {
+pub(crate) fn requested(cluster: &Cluster, pod: &Pod, resource: &str) -> Option<i64> {
     if resource == "pods" || !pod.containers.is_empty() {
         return Some(request(pod, resource).unwrap_or(0));
     }
@@ -23,14 +23,14 @@ pub fn requested(cluster: &Cluster, pod: &Pod, resource: &str) -> Option<i64> {
 }
 
 /// The other resources that a pod requests, such as GPUs.
-pub fn extended(pod: &Pod) -> BTreeSet<&str> {
+pub(crate) fn extended(pod: &Pod) -> BTreeSet<&str> {
     let paths = pod.containers.iter().flat_map(|it| it.fields.keys());
     let names = paths.filter_map(|it| it.strip_prefix("resources.requests.").or_else(|| it.strip_prefix("resources.limits.")));
     names.filter(|it| !RESOURCES.contains(it)).collect()
 }
 
 /// The free amount of a resource on a node; `None` if the paste does not show it.
-pub fn free(cluster: &Cluster, node: &Node, resource: &str, lists_pods: bool) -> Option<i64> {
+pub(crate) fn free(cluster: &Cluster, node: &Node, resource: &str, lists_pods: bool) -> Option<i64> {
     let Some(total) = allocatable(node, resource) else {
         // A node that reports its resources has none of those that it leaves out.
         return allocatable(node, "cpu").filter(|_| !RESOURCES.contains(&resource)).map(|_| 0);

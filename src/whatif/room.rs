@@ -15,7 +15,7 @@ use crate::whatif::volumes::Mounts;
 
 /// Why no node takes a pod, in the order of the checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Why {
+pub(crate) enum Why {
     /// No other node is ready and schedulable.
     NoNode,
     /// The others have taints.
@@ -32,7 +32,7 @@ pub enum Why {
 
 impl Why {
     /// The reason as a clause.
-    pub fn phrase(self) -> Phrase {
+    pub(crate) fn phrase(self) -> Phrase {
         match self {
             Self::NoNode => phrase!("no other node is ready and schedulable", "没有其他就绪且可调度的节点"),
             Self::Taints => phrase!("they do not tolerate the taints of the other nodes", "它们不容忍其他节点的污点"),
@@ -51,7 +51,7 @@ impl Why {
 
 /// The node for a replacement.
 #[derive(Clone, Copy)]
-pub struct Fit<'a> {
+pub(crate) struct Fit<'a> {
     /// The node, or why there is none.
     pub node: Result<&'a str, Why>,
     /// Whether the paste shows everything that this depends on.
@@ -60,7 +60,7 @@ pub struct Fit<'a> {
 
 /// What the paste did not show about the pods that were placed.
 #[derive(Clone, Copy, Default)]
-pub struct Gaps<'a> {
+pub(crate) struct Gaps<'a> {
     /// Requests, or the free capacity of a node.
     capacity: bool,
     /// The scheduling rules of a pod.
@@ -71,7 +71,7 @@ pub struct Gaps<'a> {
 
 impl Gaps<'_> {
     /// Whether anything was assumed.
-    pub fn any(self) -> bool {
+    pub(crate) fn any(self) -> bool {
         self.capacity || self.rules || self.device_claim.is_some()
     }
 
@@ -106,7 +106,7 @@ impl Gaps<'_> {
 }
 
 /// The remaining nodes and their free capacity.
-pub struct Room<'a> {
+pub(crate) struct Room<'a> {
     known: &'a Known<'a>,
     spots: Vec<Spot<'a>>,
     moved: Moved<'a>,
@@ -116,14 +116,14 @@ pub struct Room<'a> {
 
 impl<'a> Room<'a> {
     /// The room on all nodes but those that are `gone`.
-    pub fn new(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Self {
+    pub(crate) fn new(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Self {
         // If capacity is assumed, no node is ever looked up.
         let spots = if known.assumes_capacity { Vec::new() } else { known.spots.iter().filter(|it| !gone(it.name)).copied().collect() };
         Self { known, spots, moved: Moved::new(), gaps: Gaps::default() }
     }
 
     /// The node with the fewest new pods that can take the replacement of a pod. Nothing is reserved.
-    pub fn find(&self, pod: &'a Pod) -> Fit<'a> {
+    pub(crate) fn find(&self, pod: &'a Pod) -> Fit<'a> {
         let (known, cluster) = (self.known, self.known.cluster);
         let asks = RESOURCES.map(|it| requested(cluster, pod, it));
         let others = extended(pod);
@@ -161,7 +161,7 @@ impl<'a> Room<'a> {
     }
 
     /// Finds a node for the replacement of a pod, and reserves its requests there.
-    pub fn place(&mut self, pod: &'a Pod) -> Fit<'a> {
+    pub(crate) fn place(&mut self, pod: &'a Pod) -> Fit<'a> {
         let fit = self.find(pod);
         self.moved.insert(&pod.id, fit.node.ok());
         let cluster = self.known.cluster;

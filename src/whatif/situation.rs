@@ -1,6 +1,6 @@
 //! The state of the cluster right after the failures.
 
-pub mod control_plane;
+pub(crate) mod control_plane;
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ use crate::whatif::known::Known;
 use crate::whatif::situation::control_plane::ControlPlane;
 
 /// The failures, with their immediate effect on nodes and the control plane.
-pub struct Situation<'a> {
+pub(crate) struct Situation<'a> {
     /// The cluster before the failures.
     pub known: &'a Known<'a>,
     /// What fails.
@@ -27,7 +27,7 @@ pub struct Situation<'a> {
 
 impl<'a> Situation<'a> {
     /// The cluster after these failures.
-    pub fn new(known: &'a Known<'a>, failures: &'a [Failure]) -> Self {
+    pub(crate) fn new(known: &'a Known<'a>, failures: &'a [Failure]) -> Self {
         let named = |what| failures.iter().filter(move |it| it.what == what).map(|it| it.of.as_str());
         let zones: BTreeSet<&str> = named(What::Zone).collect();
         let in_zone = known.cluster.nodes.values().filter(|node| {
@@ -41,7 +41,7 @@ impl<'a> Situation<'a> {
     }
 
     /// The nodes that are powered off or cut off.
-    pub fn lost(&self) -> BTreeSet<&'a str> {
+    pub(crate) fn lost(&self) -> BTreeSet<&'a str> {
         self.off.iter().chain(&self.cut).copied().collect()
     }
 }

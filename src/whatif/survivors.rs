@@ -8,7 +8,7 @@ use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 use crate::whatif::situation::Situation;
 
-pub(crate) struct Survivors<'a>(Situation<'a>);
+pub struct Survivors<'a>(Situation<'a>);
 
 impl<'a> Survivors<'a> {
     pub fn new(known: &'a Known<'a>, failures: &'a [Failure]) -> Self {

@@ -14,25 +14,25 @@ const MONITOR_PERIOD: u32 = 5;
 const LEASE_RENEWAL: u32 = 10;
 /// When a standby takes over from a crashed leader. The Lease lasts 15 s, and the standby sees both the last renewal and
 /// the expiry up to 4.4 s late: it retries every 2 s, with up to 120% jitter. Source: client-go, `leaderelection.go`.
-pub const TAKEOVER: (u32, u32) = (15, 24);
+pub(crate) const TAKEOVER: (u32, u32) = (15, 24);
 /// When a leader that cannot renew its Lease exits. Source: `--leader-elect-renew-deadline`, plus retries.
-pub const LEADER_EXITS: (u32, u32) = (10, 17);
+pub(crate) const LEADER_EXITS: (u32, u32) = (10, 17);
 /// When a failed API server leaves the `kubernetes` Service: at the first reconcile after its lease expires. Source:
 /// `DefaultEndpointReconcilerTTL` 15 s, `DefaultEndpointReconcilerInterval` 10 s.
-pub const SERVER_LEAVES: (u32, u32) = (5, 25);
+pub(crate) const SERVER_LEAVES: (u32, u32) = (5, 25);
 /// The interval between the evictions of two nodes. Source: `--node-eviction-rate`.
-pub const EVICTION_INTERVAL: u32 = 10;
+pub(crate) const EVICTION_INTERVAL: u32 = 10;
 /// That interval in a large, unhealthy zone. Source: `--secondary-node-eviction-rate`.
-pub const SLOW_EVICTION_INTERVAL: u32 = 100;
+pub(crate) const SLOW_EVICTION_INTERVAL: u32 = 100;
 /// When an exited container restarts. The kubelet checks every second; the first restart is immediate, and the second waits 10 s. Source:
 /// `genericPlegRelistPeriod`, `initialBackOff`.
-pub const RESTARTS: (u32, u32) = (1, 10);
+pub(crate) const RESTARTS: (u32, u32) = (1, 10);
 /// The default time that a container has to shut down. Source: Pod, `terminationGracePeriodSeconds`.
-pub const TERMINATION_GRACE: u32 = 30;
+pub(crate) const TERMINATION_GRACE: u32 = 30;
 
 /// The timings of a cluster.
 #[derive(Clone, Copy, Debug)]
-pub struct Times {
+pub(crate) struct Times {
     /// Seconds without a heartbeat before a node becomes Unknown.
     pub grace: u32,
     /// Seconds for which a pod stays on such a node, unless it has its own toleration.
@@ -45,7 +45,7 @@ pub struct Times {
 
 impl Times {
     /// The defaults for the cluster's version, overridden by the flags of pasted components.
-    pub fn new(cluster: &Cluster) -> Self {
+    pub(crate) fn new(cluster: &Cluster) -> Self {
         let flag = |role, name: &str| cluster.pods_of(role).find_map(|pod| pod.flag(name)).map(|it| it.value);
         let kubelets = cluster.nodes.values().filter_map(|node| node.version.as_ref());
         let minor = cluster.version.iter().chain(kubelets).find_map(|it| minor(&it.value));
@@ -60,7 +60,7 @@ impl Times {
     }
 
     /// When an unreachable node becomes Unknown. A controller manager that has just taken over counts from its own start.
-    pub fn unknown(&self, after_takeover: bool) -> (u32, u32) {
+    pub(crate) fn unknown(&self, after_takeover: bool) -> (u32, u32) {
         if after_takeover {
             return (TAKEOVER.0 + self.grace, TAKEOVER.1 + self.grace + MONITOR_PERIOD);
         }
@@ -69,7 +69,7 @@ impl Times {
     }
 
     /// When a pod with this toleration is deleted. The node is tainted one check after it becomes Unknown.
-    pub fn deleted(&self, toleration: u32, after_takeover: bool) -> (u32, u32) {
+    pub(crate) fn deleted(&self, toleration: u32, after_takeover: bool) -> (u32, u32) {
         let (from, to) = self.unknown(after_takeover);
         (from + MONITOR_PERIOD + toleration, to + MONITOR_PERIOD + toleration)
     }

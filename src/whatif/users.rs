@@ -24,7 +24,7 @@ const HELPERS: [&str; 6] = ["admission", "backend", "console", "dashboard", "egr
 
 /// What a workload is to users, the most important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Tier {
+pub(crate) enum Tier {
     /// Requests from outside pass through it.
     Entry,
     /// The cluster's DNS.
@@ -51,7 +51,7 @@ impl Tier {
 
 /// A workload that loses pods.
 #[derive(Clone)]
-pub struct Workload<'a> {
+pub(crate) struct Workload<'a> {
     /// `shop/cart`.
     pub name: String,
     /// Whether it stays down until an operator intervenes.
@@ -66,7 +66,7 @@ pub struct Workload<'a> {
 
 impl<'a> Workload<'a> {
     /// The workload of these pods.
-    pub fn new(serving: Serving<'a>, stuck: bool) -> Self {
+    pub(crate) fn new(serving: Serving<'a>, stuck: bool) -> Self {
         let pod = serving.pods.iter().find(|it| it.component.is_some()).or(serving.pods.first()).copied();
         let role = pod.and_then(|it| it.component.as_ref()).map(|it| it.role);
         Self { name: serving.name, stuck, role, tier: pod.map_or(Tier::Application, Tier::of), pod }
@@ -74,7 +74,7 @@ impl<'a> Workload<'a> {
 }
 
 /// What users lose.
-pub struct Impact {
+pub(crate) struct Impact {
     /// The loss in sentences, the widest first.
     pub sentences: Vec<Phrase>,
     /// Whether an entry point or the DNS is down, which can affect any application.
@@ -86,7 +86,7 @@ pub struct Impact {
 }
 
 /// What users lose while the `stopped` pods, and with them the workloads in `down`, do not answer.
-pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef>) -> Impact {
+pub(crate) fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef>) -> Impact {
     let graph = &cluster.graph;
     let serves = |pod: &Pod| pod.is_ready() == Some(true) && !stopped.contains(&&pod.id);
     let needed: Vec<&Pod> = down.iter().filter(|it| it.tier != Tier::AddOn).filter_map(|it| it.pod).collect();
@@ -134,7 +134,7 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
 }
 
 /// Counts the other ready pods of a StatefulSet that is recognised only by its pods' names.
-pub fn ready_siblings(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
+pub(crate) fn ready_siblings(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
     let Some(pod) = workload.pods.first().filter(|pod| pod.owner.is_none() && of_stateful_set(pod)) else { return 0 };
     let base = |it: &Pod| it.id.name.rsplit_once('-').map(|(base, _)| base.to_owned());
     let own = base(pod);

@@ -13,7 +13,7 @@ use crate::model::spec::{Node as Field, Selector};
 
 /// The kind of storage that a pod uses, from least to most tied to its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Volume {
+pub(crate) enum Volume {
     /// No claim that the text shows.
     None,
     /// Many nodes can use it at a time.
@@ -55,7 +55,7 @@ const ZONAL: [&str; 8] = [
 ];
 
 /// The nodes on which the volumes of a pod can be used.
-pub struct Mounts<'a> {
+pub(crate) struct Mounts<'a> {
     /// For each volume with a node affinity, its alternative terms.
     affinities: Vec<Vec<&'a Field>>,
     /// The zone that a zonal disk without a pasted node affinity is in.
@@ -68,7 +68,7 @@ pub struct Mounts<'a> {
 
 impl<'a> Mounts<'a> {
     /// Reads the node affinity of each volume, or infers it from the provisioner.
-    pub fn new(cluster: &'a Cluster, pod: &Pod) -> Self {
+    pub(crate) fn new(cluster: &'a Cluster, pod: &Pod) -> Self {
         let is_ephemeral = pod.fields.keys().any(|it| it.starts_with("volumes.") && it.contains(".ephemeral."));
         let mut mounts = Self { affinities: Vec::new(), zone: None, is_pinned: false, is_certain: !is_ephemeral };
         let home = pod.node.as_ref().and_then(|it| cluster.nodes.get(it.value.as_str()));
@@ -92,7 +92,7 @@ impl<'a> Mounts<'a> {
     }
 
     /// Whether another node can use the volumes. A node whose labels are not shown passes.
-    pub fn may_attach(&self, node: Option<&Node>) -> bool {
+    pub(crate) fn may_attach(&self, node: Option<&Node>) -> bool {
         let matches = |node: &Node| {
             let is_met = |term: &&Field| Selector::new(term).matches(&|key| node.labels.get(key).map(String::as_str));
             (self.zone.is_none() || node_group::value(node, "zone") == self.zone) && self.affinities.iter().all(|it| it.iter().any(is_met))
@@ -102,7 +102,7 @@ impl<'a> Mounts<'a> {
 }
 
 /// The most restrictive of a pod's volumes. A claim that is not in the paste is taken to be for one node, as most are.
-pub fn volume(cluster: &Cluster, pod: &Pod) -> Volume {
+pub(crate) fn volume(cluster: &Cluster, pod: &Pod) -> Volume {
     claims(cluster, pod).into_iter().map(|it| it.map_or(Volume::OneNode, |claim| of_claim(cluster, claim))).max().unwrap_or(Volume::None)
 }
 
@@ -126,7 +126,7 @@ fn claims<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<Option<&'a Other>> {
 }
 
 /// Whether the text lists the claims that this pod could have.
-pub fn is_shown(cluster: &Cluster, pod: &Pod) -> bool {
+pub(crate) fn is_shown(cluster: &Cluster, pod: &Pod) -> bool {
     // A described claim lists its pods. If one claim was described, assume that all were.
     let described = |it: &Other| it.at("summary.usedBy").is_some();
     // A list of claims does not show their pods, except by the names that a StatefulSet gives them.

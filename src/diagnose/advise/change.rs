@@ -120,7 +120,7 @@ pub(super) fn fails_only_in_new_pods(input: &Input<'_>, root: &Candidate, rollou
 }
 
 /// One sentence with the workload, the age of the change and its values.
-pub(crate) fn describe_rollout(rollout: &Rollout<'_>) -> Wording {
+pub fn describe_rollout(rollout: &Rollout<'_>) -> Wording {
     let (name, revision) = (&rollout.workload.name, rollout.revision);
     let when = match rollout.age_secs {
         _ if rollout.is_age_unknown => say!(at, time = rollout.began.utc()),

@@ -4,7 +4,7 @@ use porthole_catalogue::schema::Role;
 
 /// How much a finding explains. A deeper finding about an object is the cause of a shallower one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Depth {
+pub enum Depth {
     /// Reported by a person, not shown by any output.
     Hearsay,
     /// A run or rollout failed.

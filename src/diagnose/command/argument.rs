@@ -5,7 +5,7 @@ use crate::diagnose::command::{Command, command};
 use crate::model::object_ref::ObjectRef;
 
 /// A string is a value, and becomes exactly one word. Only a [`Command`] can supply options, several words or none.
-pub(crate) trait Argument {
+pub trait Argument {
     /// The value as written in a shell, quoted if necessary.
     fn spelling(&self) -> String;
 }
@@ -44,6 +44,6 @@ impl<T: Argument + ?Sized> Argument for &T {
 }
 
 /// ` -n kube-system`; no words if the namespace is unknown.
-pub(crate) fn namespace_flag(object: &ObjectRef) -> Command {
+pub fn namespace_flag(object: &ObjectRef) -> Command {
     object.namespace.as_ref().map_or_else(Command::default, |namespace| command!(" -n {namespace}", namespace))
 }

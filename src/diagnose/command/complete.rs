@@ -14,7 +14,7 @@ use crate::model::cluster::{Cluster, is_bare_value};
 use crate::model::object_ref::ObjectRef;
 
 /// Follows a command in a sentence.
-pub(crate) const CHANGES_MARK: Text = text!(" (makes changes)", "（会做出更改）");
+pub const CHANGES_MARK: Text = text!(" (makes changes)", "（会做出更改）");
 
 /// The names that need quotes in a shell, longest first. Inside a sentence, only this list distinguishes them from the command's own words.
 /// `subjects` are the objects of the findings, which the cluster can lack, such as a missing claim.
@@ -102,7 +102,7 @@ impl<'a> Completer<'a> {
 }
 
 /// Quotes these values in the commands between backticks in a sentence.
-pub fn quote_in(sentence: &mut Phrase, values: &[String]) {
+pub(crate) fn quote_in(sentence: &mut Phrase, values: &[String]) {
     if !values.is_empty() {
         let quote = |code: &str| Piece::Words(["`", &quote_name(code, values), "`"].concat());
         *sentence = Prose { english: pieces(&sentence.en, &quote), chinese: pieces(&sentence.zh, &quote) }.phrase();

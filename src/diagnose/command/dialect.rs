@@ -12,7 +12,7 @@ const UNIX_FILTERS: [&str; 8] = ["grep", "head", "tail", "sort", "cut", "awk", "
 
 impl Command {
     /// `namespace` is that of the finding.
-    pub(crate) fn for_user(mut self, cluster: &Cluster, namespace: Option<&str>) -> Self {
+    pub fn for_user(mut self, cluster: &Cluster, namespace: Option<&str>) -> Self {
         let (client, is_change) = (&cluster.provenance.client, self.changes_cluster());
         if client.is_namespaced {
             self.limit_to(namespace.or(client.namespaces.first().map(String::as_str)));

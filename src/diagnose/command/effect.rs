@@ -176,7 +176,7 @@ impl Command {
     }
 
     /// Whether words from a sentence are a command: `kubectl uncordon`, not `connection refused`.
-    pub(crate) fn is_known(&self) -> bool {
+    pub fn is_known(&self) -> bool {
         let program = self.first().and_then(|call| call.arguments().first().copied());
         self.words().nth(1).is_some() && program.and_then(reads_when).is_some()
     }

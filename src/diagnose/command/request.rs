@@ -51,7 +51,7 @@ impl Command {
 
 /// The output that a command requests, in a normalised form.
 #[derive(Clone)]
-pub(crate) struct Request {
+pub struct Request {
     /// The program, its verb and its operands, with kinds in the plural.
     pub arguments: Vec<String>,
     options: Vec<(Cow<'static, str>, String)>,
@@ -60,12 +60,12 @@ pub(crate) struct Request {
 }
 
 impl Request {
-    pub(crate) fn parse(line: &str) -> Self {
+    pub fn parse(line: &str) -> Self {
         Self::new(&CommandLine::parse(line))
     }
 
     /// The outputs that a line requests: `ls; df -h` requests two.
-    pub(crate) fn parse_all(line: &str) -> Vec<Self> {
+    pub fn parse_all(line: &str) -> Vec<Self> {
         shell::commands(line).into_iter().map(Self::parse).collect()
     }
 
@@ -88,12 +88,12 @@ impl Request {
     }
 
     /// The long names of its options, with their values.
-    pub(crate) fn options(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub fn options(&self) -> impl Iterator<Item = (&str, &str)> {
         self.options.iter().map(|(name, value)| (&**name, value.as_str()))
     }
 
     /// Whether the user ran this command, with any further arguments and options, and through any pipe.
-    pub(crate) fn was_run_as(&self, typed: &Self) -> bool {
+    pub fn was_run_as(&self, typed: &Self) -> bool {
         !self.arguments.is_empty()
             && self.arguments.iter().all(|word| typed.arguments.contains(word))
             && self.options.iter().all(|option| typed.options.contains(option))
@@ -108,7 +108,7 @@ impl Request {
     }
 
     /// Whether its output contains everything that the other request would print.
-    pub(crate) fn includes(&self, other: &Self) -> bool {
+    pub fn includes(&self, other: &Self) -> bool {
         let is_log = self.arguments.iter().take(2).any(|word| word == "logs" || word == "journalctl");
         let is_whole =
             self.filter.is_empty() || self.filter == other.filter || (is_log && self.filter.first().is_some_and(|word| word == "tail"));

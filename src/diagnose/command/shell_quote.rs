@@ -17,13 +17,13 @@ fn quoted(word: &str) -> String {
 }
 
 /// A file path as one shell word, with a leading `~` left for the shell to expand.
-pub fn quote_path(value: &str) -> String {
+pub(crate) fn quote_path(value: &str) -> String {
     let in_home = ["~/", "$HOME/", "${HOME}/"].iter().find_map(|home| value.strip_prefix(home));
     in_home.map_or_else(|| quote_value(value), |rest| format!("~/{}", quote_word(rest)))
 }
 
 /// Quotes all `names` in a command that are not quoted yet. The longest must come first: one can be part of another.
-pub fn quote_name(command: &str, names: &[String]) -> String {
+pub(crate) fn quote_name(command: &str, names: &[String]) -> String {
     if names.is_empty() {
         return command.to_owned();
     }

@@ -22,11 +22,11 @@ pub(crate) struct ServedKind {
 
 /// A type as the table writes it: `integer`, `[]Container`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Type(&'static str);
+pub struct Type(&'static str);
 
 /// The values that a type accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Shape {
+pub enum Shape {
     String,
     Integer,
     Boolean,
@@ -65,7 +65,7 @@ impl Type {
         self.0
     }
 
-    pub(crate) fn shape(self) -> Shape {
+    pub fn shape(self) -> Shape {
         match self.0 {
             "string" => Shape::String,
             "integer" => Shape::Integer,
@@ -110,6 +110,6 @@ pub(crate) fn root_type(api_version: &str, kind: &str) -> Option<Type> {
 }
 
 /// The fields of all types.
-pub(crate) fn every_field() -> impl Iterator<Item = (&'static str, Type)> {
+pub fn every_field() -> impl Iterator<Item = (&'static str, Type)> {
     TABLE.fields.values().flatten().copied()
 }

@@ -4,10 +4,10 @@
 use porthole_base::time::Stamp;
 
 /// The day on which this table was last checked. Later dates in it are announced ones.
-pub const AS_OF: &str = "2026-12-23";
+pub(crate) const AS_OF: &str = "2026-12-23";
 
 /// Minor release of Kubernetes and its end of life, newest first.
-pub const END_OF_LIFE: &[(u32, &str)] = &[
+pub(crate) const END_OF_LIFE: &[(u32, &str)] = &[
     (38, "2028-02-28"),
     (37, "2027-10-28"),
     (36, "2027-06-28"),
@@ -65,19 +65,19 @@ const CONTAINERD: &[(&str, &str)] = &[
 ];
 
 /// End of life of a runtime as kubectl prints it, `containerd://2.1.4`; `None` for other runtimes and unknown releases.
-pub fn containerd_end_of_life(runtime: &str) -> Option<&'static str> {
+pub(crate) fn containerd_end_of_life(runtime: &str) -> Option<&'static str> {
     let version = runtime.strip_prefix("containerd://")?;
     let is = |minor: &str| version.strip_prefix(minor).is_some_and(|rest| rest.starts_with('.'));
     CONTAINERD.iter().find(|(minor, _)| is(minor)).map(|(_, date)| *date)
 }
 
 /// The date to compare end-of-life dates with: the later of the text's date and [`AS_OF`]. Today is no earlier than either.
-pub fn day(now: Option<Stamp>) -> String {
+pub(crate) fn day(now: Option<Stamp>) -> String {
     now.map(Stamp::date).filter(|it| it.as_str() > AS_OF).unwrap_or_else(|| AS_OF.to_owned())
 }
 
 /// End of life of `v1.25.16` or `1.25`; `None` for unknown releases.
-pub fn end_of_life(version: &str) -> Option<&'static str> {
+pub(crate) fn end_of_life(version: &str) -> Option<&'static str> {
     let minor = minor(version)?;
     END_OF_LIFE.iter().find(|(it, _)| *it == minor).map(|(_, date)| *date)
 }

@@ -27,7 +27,7 @@ fn refused_by_nodes<'a>(cluster: &'a Cluster, effect: &'a Candidate) -> Option<R
 }
 
 /// The taint of a node under pressure keeps the pod away.
-pub fn pressure_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn pressure_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let refusal = refused_by_nodes(input, effect)?;
     // `node-disk-pressure` brings `node.kubernetes.io/disk-pressure`.
     let kind = cause.id.strip_prefix("node-")?;
@@ -41,7 +41,7 @@ pub fn pressure_taint(input: &Input<'_>, cause: &Candidate, effect: &Candidate) 
 }
 
 /// The kubelet of that node evicted the pods because of the pressure.
-pub fn evicts(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn evicts(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     // A table without NODE does not show where a pod was, but then only one node may be under pressure.
     let is_only_one = input.nodes.values().filter(|node| node.has_pressure()).all(|node| about_node(cause, &node.id.name));
     let here = |pod: &Pod| pod.node.as_ref().map_or(is_only_one, |node| about_node(cause, &node.value));
@@ -60,7 +60,7 @@ pub fn evicts(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Optio
 }
 
 /// etcd on that node cannot write to a full disk.
-pub fn disk_of_etcd(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn disk_of_etcd(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let same = effect.subject.name.strip_prefix("etcd-") == Some(cause.subject.name.as_str());
     // A different reason in the log takes precedence.
     let last = log_findings::worst_line(input, &effect.subject);
@@ -69,12 +69,12 @@ pub fn disk_of_etcd(input: &Input<'_>, cause: &Candidate, effect: &Candidate) ->
 }
 
 /// The node under memory pressure also kills containers.
-pub fn same_node(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn same_node(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     (cause.subject == effect.subject).then(|| say!(same_node_low))
 }
 
 /// The image does not fit on the disk of that node.
-pub fn full_disk(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn full_disk(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let here = |pod: &Pod| pod.node.as_ref().is_some_and(|node| about_node(cause, &node.value));
     let full = |pod: &Pod| {
         image_pull::pull_error(input, pod).and_then(|it| image_pull::classify_pull_error(&it.value)) == Some(image_pull::Refusal::Disk)
@@ -83,30 +83,30 @@ pub fn full_disk(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Op
 }
 
 /// No listed API server is ready.
-pub fn no_server(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
+pub(crate) fn no_server(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
     let none = pods_of(input, Role::ApiServer).all(|pod| pod.is_ready() == Some(false));
     none.then(|| say!(no_api_server))
 }
 
 /// The kubelets cannot report, because the API server does not answer.
-pub fn nobody_listens(_: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
+pub(crate) fn nobody_listens(_: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
     Some(say!(kubelets_cannot_report))
 }
 
 /// A log shows that etcd has no leader, so heartbeats are not stored.
-pub fn nothing_stored(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
+pub(crate) fn nothing_stored(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
     let has_no_leader = input.logs_meaning("etcd-no-leader").next().is_some();
     has_no_leader.then(|| say!(etcd_no_leader))
 }
 
 /// The failed health check is the etcd check.
-pub fn check_of_etcd(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
+pub(crate) fn check_of_etcd(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
     let etcd = input.checks.iter().any(|it| !it.passed && it.name.starts_with("etcd"));
     etcd.then(|| say!(etcd_check_failing))
 }
 
 /// kubeadm timed out waiting for the control plane, without any other error.
-pub fn kubeadm_waits(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
+pub(crate) fn kubeadm_waits(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
     let other = input.logs().any(log_findings::kubeadm_complains);
     (!other).then(|| say!(kubeadm_waiting_control))
 }

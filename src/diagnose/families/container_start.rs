@@ -19,7 +19,7 @@ const RUNTIME: &[&str] = &[
 ];
 
 /// The runtime's error about a container of the pod that it could not start, from its state or the newest event.
-pub fn start_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
+pub(crate) fn start_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
     let own = |text: &str| RUNTIME.iter().any(|it| text.contains(it));
     let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Failed" && own(&it.message)));
     // With these reasons, the message always comes from the runtime.
@@ -30,7 +30,7 @@ pub fn start_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
 }
 
 /// A short title, the reason and the fix. Source of the messages: runc (`libcontainer`, Go's `exec.Error`), containerd.
-pub fn explain_start_error(message: &str) -> (Wording, Wording, Wording) {
+pub(crate) fn explain_start_error(message: &str) -> (Wording, Wording, Wording) {
     // Docker adds a second level of quotes.
     let message = message.replace('\\', "");
     let program = between(&message, "exec: \"", "\"");

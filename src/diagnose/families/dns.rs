@@ -13,7 +13,7 @@ use crate::model::query::workload::workload_of;
 use crate::model::scope::Listing;
 
 /// The DNS servers that should run: no evicted or finished pods, no node-local caches.
-pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
+pub(crate) fn servers(cluster: &Cluster) -> Vec<&Pod> {
     let server = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| SERVERS.contains(&it.product.as_str()));
     let all = || cluster.pods_of(Role::Dns).filter(server);
     let running: Vec<&Pod> = all().filter(|pod| !pod.is_over()).collect();
@@ -28,7 +28,7 @@ const LOOKUP_FAILURES: [&str; 2] = ["host-unknown", "dns-no-answer"];
 const SERVERS: [&str; 3] = ["coredns", "kube-dns", "openshift-dns"];
 
 /// The DNS servers, if all are shown and none is ready; otherwise empty.
-pub fn all_down<'a>(input: &Input<'a>) -> Vec<&'a Pod> {
+pub(crate) fn all_down<'a>(input: &Input<'a>) -> Vec<&'a Pod> {
     let cluster = input.cluster;
     let pods = servers(cluster);
     let shown = pods.first().is_some_and(|pod| {
@@ -46,12 +46,12 @@ pub fn all_down<'a>(input: &Input<'a>) -> Vec<&'a Pod> {
 }
 
 /// Whether a complete list shows that there are no nodes.
-pub fn no_nodes(cluster: &Cluster) -> bool {
+pub(crate) fn no_nodes(cluster: &Cluster) -> bool {
     cluster.nodes.is_empty() && cluster.scope.covers_all(&porthole_base::kind::Kind::Node)
 }
 
 /// A line of a pod's log that says that a name could not be resolved.
-pub fn lookup_failed<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
+pub(crate) fn lookup_failed<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
     input.logs_named(&pod.name).filter(|it| LOOKUP_FAILURES.contains(&it.signature.as_str())).find(|it| is_from_pod(it, pod))
 }
 
@@ -61,13 +61,13 @@ pub(crate) fn fails_on_dns(input: &Input<'_>, finding: &Candidate) -> bool {
 }
 
 /// The finding is about a DNS server itself.
-pub fn is_server(input: &Input<'_>, _: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn is_server(input: &Input<'_>, _: &Candidate, effect: &Candidate) -> Option<Wording> {
     let server = servers(input).iter().any(|pod| pod.id == effect.subject);
     server.then(|| say!(cluster_dns_pod))
 }
 
 /// The finding is about a program that fails without DNS.
-pub fn misses_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn misses_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     if let Some(because) = is_server(input, cause, effect) {
         return Some(because);
     }
@@ -89,6 +89,6 @@ pub fn misses_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Op
 }
 
 /// The finding is about a program that runs but is not ready while DNS is down.
-pub fn may_miss_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn may_miss_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     misses_it(input, cause, effect).or_else(|| (!all_down(input).is_empty()).then(|| say!(applications_cannot_reach)))
 }

@@ -8,7 +8,7 @@ use crate::diagnose::prelude::*;
 use crate::model::component::Role;
 
 /// Nodes with the same value.
-pub struct DuplicateValue<'a> {
+pub(crate) struct DuplicateValue<'a> {
     pub value: &'a str,
     /// The names of the nodes, two or more.
     pub nodes: Vec<&'a str>,
@@ -18,17 +18,17 @@ pub struct DuplicateValue<'a> {
 
 impl DuplicateValue<'_> {
     /// The names of the first two nodes.
-    pub fn first_two_nodes(&self) -> (&str, &str) {
+    pub(crate) fn first_two_nodes(&self) -> (&str, &str) {
         let name = |at: usize| self.nodes.get(at).copied().unwrap_or_default();
         (name(0), name(1))
     }
 }
 
 /// A value of each node, by its name.
-pub type Values<'a> = Vec<(&'a str, &'a Seen<String>)>;
+pub(crate) type Values<'a> = Vec<(&'a str, &'a Seen<String>)>;
 
 /// The address of each node, if necessary from its pods on the host network.
-pub fn addresses(cluster: &Cluster) -> Values<'_> {
+pub(crate) fn addresses(cluster: &Cluster) -> Values<'_> {
     let mut all: Values<'_> = cluster.nodes.iter().filter_map(|(name, node)| Some((name.as_str(), node.internal_ip.as_ref()?))).collect();
     let host = |pod: &&Pod| {
         let role = pod.component.as_ref().map(|it| it.role);
@@ -41,7 +41,7 @@ pub fn addresses(cluster: &Cluster) -> Values<'_> {
 }
 
 /// The values that several nodes share; `label` is the note for the first line.
-pub fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Wording) -> Vec<DuplicateValue<'a>> {
+pub(crate) fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Wording) -> Vec<DuplicateValue<'a>> {
     let mut by_value: BTreeMap<&str, Values<'a>> = BTreeMap::new();
     for (node, seen) in values {
         by_value.entry(seen.value.as_str()).or_default().push((node, seen));

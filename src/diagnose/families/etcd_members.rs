@@ -8,7 +8,7 @@ use crate::model::query::pods::pod_line;
 use crate::model::topology::Presence;
 
 /// One line for every member.
-pub fn members(cluster: &Cluster) -> Option<Proof<Wording>> {
+pub(crate) fn members(cluster: &Cluster) -> Option<Proof<Wording>> {
     let mut proof: Option<Proof<Wording>> = None;
     // The clearest line about a member that is down.
     let mut down: Option<Span> = None;

@@ -16,19 +16,19 @@ use crate::model::query::workload::{workload_of, youngest_sibling};
 const WAVE_SECS: i64 = 600;
 
 /// Pods that a node evicted together.
-pub struct Wave<'a> {
+pub(crate) struct Wave<'a> {
     pub node: &'a str,
     /// One pod of each workload, how long ago it was evicted, and the line that shows it.
     pub pods: Vec<(&'a Pod, i64, Span)>,
 }
 
 /// The namespace and name of each workload in a wave of evictions.
-pub fn evicted_workloads<'a>(input: &'a Input<'_>) -> BTreeSet<(Option<&'a str>, String)> {
+pub(crate) fn evicted_workloads<'a>(input: &'a Input<'_>) -> BTreeSet<(Option<&'a str>, String)> {
     waves(input).iter().flat_map(|it| &it.pods).map(|(pod, ..)| (pod.id.namespace.as_deref(), workload_of(pod))).collect()
 }
 
 /// The recent waves without a known kind of pressure.
-pub fn waves<'a>(input: &'a Input<'_>) -> Vec<Wave<'a>> {
+pub(crate) fn waves<'a>(input: &'a Input<'_>) -> Vec<Wave<'a>> {
     let mut by_node: BTreeMap<&str, Vec<(&Pod, i64, Span)>> = BTreeMap::new();
     let mut seen: BTreeSet<(Option<&str>, String)> = BTreeSet::new();
     for pod in input.noteworthy_pods().filter(|pod| pod_status(pod) == "Evicted") {

@@ -29,12 +29,12 @@ const MAX_PODS: usize = 500;
 const EXACT_SECS: i64 = 8 * 3600;
 
 /// The terminating pods, except those on a node that is known to be lost.
-pub fn leaving(cluster: &Cluster) -> impl Iterator<Item = &Pod> {
+pub(crate) fn leaving(cluster: &Cluster) -> impl Iterator<Item = &Pod> {
     cluster.noteworthy_pods().filter(|pod| pod_status(pod).starts_with("Terminating") && !on_lost_node(cluster, pod))
 }
 
 /// A lower bound for how long a pod has been terminating, and the line that shows it; `None` if that is not unusually long.
-pub fn since(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
+pub(crate) fn since(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
     dated(cluster, pod).or_else(|| left_behind(cluster, pod).filter(|(secs, _)| *secs >= LONG_SECS))
 }
 
@@ -70,7 +70,7 @@ fn left_behind(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
 }
 
 /// Pods of several workloads that have been stuck since the same minute.
-pub struct Together<'a> {
+pub(crate) struct Together<'a> {
     pub pods: Vec<&'a Pod>,
     /// The number of distinct workloads.
     pub workloads: usize,
@@ -83,7 +83,7 @@ pub struct Together<'a> {
 }
 
 /// The pods that got stuck together; `None` if nothing connects them or they are on different nodes.
-pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
+pub(crate) fn together(cluster: &Cluster) -> Option<Together<'_>> {
     let leaving: Vec<&Pod> = leaving(cluster).take(MAX_PODS + 1).collect();
     if leaving.len() < MIN_WORKLOADS || leaving.len() > MAX_PODS {
         return None;
@@ -129,7 +129,7 @@ pub fn of_stateful_set(pod: &Pod) -> bool {
 
 /// A sentence about the `StatefulSet` pods on lost nodes, which Kubernetes does not replace. Pods without a known node count if they got
 /// stuck together.
-pub fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
+pub(crate) fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
     let nodes: BTreeSet<_> =
         members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
     let on_them = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter(|pod| on_lost_node(cluster, pod));

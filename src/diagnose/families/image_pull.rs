@@ -13,7 +13,7 @@ use crate::diagnose::read::recency::newest_event;
 use crate::model::pod::Pod;
 
 /// The newest pull error of a pod, from its events or its waiting container.
-pub fn pull_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
+pub(crate) fn pull_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
     let event = newest_event(input.events_of(pod).filter(|it| setback(&it.message) == Some(Setback::PullFailed)));
     let waits = pod
         .containers
@@ -34,7 +34,7 @@ pub(crate) fn classify_pull_error(message: &str) -> Option<Refusal> {
 }
 
 /// The image that a pod waits for, from its error, its waiting container or an event such as `Back-off pulling image "…"`.
-pub fn image_to_pull(input: &Input<'_>, pod: &Pod) -> Option<String> {
+pub(crate) fn image_to_pull(input: &Input<'_>, pod: &Pod) -> Option<String> {
     let quoted = |it: &str| container_start::image(it).map(str::to_owned);
     let waited_for =
         || input.events_of(pod).filter(|it| setback(&it.message) == Some(Setback::PullBackOff)).find_map(|it| quoted(&it.message));
@@ -45,7 +45,7 @@ pub fn image_to_pull(input: &Input<'_>, pod: &Pod) -> Option<String> {
 
 /// The registry of an image reference. Source: the distribution reference grammar: a first part with a dot, a colon or
 /// `localhost` is a host, else it is Docker Hub.
-pub fn registry(image: &str) -> &str {
+pub(crate) fn registry(image: &str) -> &str {
     named_registry(image).unwrap_or("docker.io")
 }
 

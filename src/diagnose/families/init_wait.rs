@@ -7,19 +7,19 @@ use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;
 
 /// `Init:0/2` → completed init containers and their total.
-pub fn init_progress(pod: &Pod) -> Option<(u32, u32)> {
+pub(crate) fn init_progress(pod: &Pod) -> Option<(u32, u32)> {
     let (done, all) = pod_status(pod).strip_prefix("Init:")?.split_once('/')?;
     Some((done.parse().ok()?, all.parse().ok()?))
 }
 
 /// The init container that runs now.
-pub fn running_init_container(pod: &Pod) -> Option<&Container> {
+pub(crate) fn running_init_container(pod: &Pod) -> Option<&Container> {
     let at = usize::try_from(init_progress(pod)?.0).ok()?;
     pod.containers.iter().filter(|it| it.init).nth(at)
 }
 
 /// The Service of the same namespace that the command waits for, by name.
-pub fn awaited_service(container: &Container) -> Option<(&str, &Seen<String>)> {
+pub(crate) fn awaited_service(container: &Container) -> Option<(&str, &Seen<String>)> {
     container.command.iter().find_map(|line| {
         let mut words =
             line.value.split([' ', ';', '\n']).filter(|it| !it.is_empty()).skip_while(|it| !matches!(*it, "nslookup" | "nc" | "getent"));

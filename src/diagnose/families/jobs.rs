@@ -10,7 +10,7 @@ use crate::model::pod::Pod;
 use crate::model::workload::Outcome;
 
 /// Why a Job failed, and the line that says so. Source: the Job controller's reasons `BackoffLimitExceeded` and `DeadlineExceeded`.
-pub fn job_failure(input: &Input<'_>, job: &ObjectRef, shown: Option<&Other>) -> Option<(String, Span)> {
+pub(crate) fn job_failure(input: &Input<'_>, job: &ObjectRef, shown: Option<&Other>) -> Option<(String, Span)> {
     match shown.and_then(Other::outcome) {
         Some(Outcome::Complete) => return None,
         Some(Outcome::Failed(reason, span)) => return Some((reason.to_owned(), span)),
@@ -21,13 +21,13 @@ pub fn job_failure(input: &Input<'_>, job: &ObjectRef, shown: Option<&Other>) ->
 }
 
 /// Whether the text shows that the Job of a pod has finished.
-pub fn is_job_finished(input: &Input<'_>, pod: &Pod) -> bool {
+pub(crate) fn is_job_finished(input: &Input<'_>, pod: &Pod) -> bool {
     let names = pod.id.name.match_indices('-').filter_map(|(end, _)| pod.id.name.get(..end));
     let mut jobs = names.flat_map(|name| input.graph.named("Job", name)).filter_map(|job| input.others.get(&job.id));
     jobs.any(|job| job_failure(input, &job.id, Some(job)).is_some() || is_complete(job))
 }
 
 /// Whether a Job has completed.
-pub fn is_complete(job: &Other) -> bool {
+pub(crate) fn is_complete(job: &Other) -> bool {
     job.outcome() == Some(Outcome::Complete)
 }

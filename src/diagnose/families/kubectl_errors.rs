@@ -31,7 +31,7 @@ pub fn is_connection_error(message: &KubectlMessage) -> bool {
 
 /// The API groups that do not answer, as `metrics.k8s.io/v1beta1`. The API server itself is up, since it reports them. Source: client-go's
 /// discovery, `ErrGroupDiscoveryFailed` and the log of its cache.
-pub fn unavailable_api_groups(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn unavailable_api_groups(text: &str) -> impl Iterator<Item = &str> {
     let listed = ["list of server APIs: ", "resource list for "].iter().find_map(|begin| Some(text.split_once(begin)?.1));
     let group = |it: &&str| it.split_once('/').is_some_and(|(name, version)| name.contains('.') && version.starts_with('v'));
     listed.unwrap_or_default().split([' ', ',']).map(|it| it.trim_end_matches(':')).filter(group)
@@ -59,7 +59,7 @@ pub fn server_name(address: Option<&str>) -> &str {
 }
 
 /// The host of an address.
-pub fn host_of(address: &str) -> &str {
+pub(crate) fn host_of(address: &str) -> &str {
     address.rsplit_once(':').map_or(address, |(host, _)| host)
 }
 
@@ -89,7 +89,7 @@ pub(crate) fn show_kubeconfig() -> Suggestion {
 }
 
 /// Whether a later command in the same text got an answer.
-pub fn answered_later(cluster: &Cluster, messages: &[&KubectlMessage]) -> bool {
+pub(crate) fn answered_later(cluster: &Cluster, messages: &[&KubectlMessage]) -> bool {
     messages.last().is_some_and(|last| {
         let lists = cluster.scope.listings.iter().map(|it| it.span);
         lists.chain(cluster.endpoints.iter().map(|it| it.span)).any(|it| cluster.provenance.timing.follows(it, last.span))
@@ -114,6 +114,6 @@ pub(crate) fn candidates(cluster: &Cluster, messages: &[&KubectlMessage], draft:
 }
 
 /// Whether the message has the given class and is about the connection to the API server.
-pub fn is_connection_error_of(message: &KubectlMessage, class: MessageClass) -> bool {
+pub(crate) fn is_connection_error_of(message: &KubectlMessage, class: MessageClass) -> bool {
     message.class == class && is_connection_error(message)
 }

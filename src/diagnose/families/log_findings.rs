@@ -16,12 +16,12 @@ use crate::model::query::pods::list_names;
 const MAX_LINES_BEFORE: u32 = 10;
 
 /// The total number of log lines.
-pub fn line_count(facts: &[&LogFact]) -> u64 {
+pub(crate) fn line_count(facts: &[&LogFact]) -> u64 {
     facts.iter().map(|it| it.count).sum()
 }
 
 /// The names of the pods or programs that wrote the logs, at most three.
-pub fn log_names(facts: &[&LogFact]) -> String {
+pub(crate) fn log_names(facts: &[&LogFact]) -> String {
     let mut all: BTreeSet<&str> = BTreeSet::new();
     for fact in facts {
         all.insert(fact.name.as_deref().or(fact.program.as_deref()).unwrap_or("etcd"));
@@ -30,25 +30,25 @@ pub fn log_names(facts: &[&LogFact]) -> String {
 }
 
 /// Whether the fact comes from a container or program with that name, or from a pod whose name starts with it.
-pub fn is_from_program(fact: &LogFact, program: &str) -> bool {
+pub(crate) fn is_from_program(fact: &LogFact, program: &str) -> bool {
     fact.program.as_deref() == Some(program) || fact.name.as_deref().is_some_and(|name| name.starts_with(program))
 }
 
 /// Whether kubeadm reports a failed preflight check. The catalogue explains which.
-pub fn kubeadm_complains(fact: &LogFact) -> bool {
+pub(crate) fn kubeadm_complains(fact: &LogFact) -> bool {
     let stops = ["[ERROR ", "error execution phase preflight"].iter().any(|words| fact.message.contains(words));
     fact.program.as_deref() == Some("kubeadm") && stops
 }
 
 /// The object of a log: its pod; the cluster if the log has no name.
-pub fn log_object(cluster: &Cluster, fact: &LogFact) -> ObjectRef {
+pub(crate) fn log_object(cluster: &Cluster, fact: &LogFact) -> ObjectRef {
     let Some(name) = fact.name.as_deref() else { return ObjectRef::cluster() };
     let known = cluster.pod_named(fact.namespace.as_deref(), name);
     known.map_or_else(|| ObjectRef::pod(fact.namespace.as_deref(), name), |pod| pod.id.clone())
 }
 
 /// Whether a finding from logs is about a pod. `crictl logs <id>` does not name it: then the pod must be the only failing one of its role.
-pub fn is_about_pod(cluster: &Cluster, cause: &Candidate, pod: &ObjectRef) -> bool {
+pub(crate) fn is_about_pod(cluster: &Cluster, cause: &Candidate, pod: &ObjectRef) -> bool {
     let role = |id: &ObjectRef| cluster.pods.get(id).and_then(|pod| pod.component.as_ref()).map(|it| it.role);
     let alone = || {
         let failing = cluster.pods.values().filter(|it| it.is_ready() == Some(false) && role(&it.id) == role(pod));
@@ -58,12 +58,12 @@ pub fn is_about_pod(cluster: &Cluster, cause: &Candidate, pod: &ObjectRef) -> bo
 }
 
 /// Whether the lines are from that pod. Pods in two namespaces can have the same name.
-pub fn is_from_pod(fact: &LogFact, pod: &ObjectRef) -> bool {
+pub(crate) fn is_from_pod(fact: &LogFact, pod: &ObjectRef) -> bool {
     fact.name.as_deref() == Some(pod.name.as_str()) && (fact.namespace.is_none() || fact.namespace == pod.namespace)
 }
 
 /// The worst line in the log of a pod, if that was pasted. Warnings and lines without a level count if the catalogue knows them.
-pub fn worst_line<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
+pub(crate) fn worst_line<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option<&'a LogFact> {
     let bad = |it: &LogFact| it.is_error() || matches!(it.level, Level::Unknown | Level::Warning) && !it.signature.is_empty();
     // The user chose this log to show why the pod fails.
     let is_chosen = |it: &LogFact| it.level == Level::Warning && !input.provenance.is_collected(it.span) && tells_of_failure(&it.message);
@@ -123,7 +123,7 @@ fn with_both_ends(error: &str) -> String {
 }
 
 /// Entries for messages that replace a log that could not be fetched. They are not from the program.
-pub(crate) const NO_LOG: &[&str] =
+pub const NO_LOG: &[&str] =
     &["dump-log-unreachable", "dump-log-not-started", "logs-gone", "logs-no-previous", "log-not-fetched", "log-request-failed"];
 
 /// Whether the catalogue knows the line as harmless.
@@ -132,12 +132,12 @@ fn is_noise(fact: &LogFact) -> bool {
 }
 
 /// A message cut to fit into a sentence.
-pub fn excerpt(message: &str) -> String {
+pub(crate) fn excerpt(message: &str) -> String {
     truncate(message, 280)
 }
 
 /// One finding for all facts: about the pod, or about the cluster if there are several pods.
-pub fn finding(cluster: &Cluster, facts: &[&LogFact], draft: Draft) -> Vec<Candidate> {
+pub(crate) fn finding(cluster: &Cluster, facts: &[&LogFact], draft: Draft) -> Vec<Candidate> {
     let Some((first, rest)) = facts.split_first() else { return Vec::new() };
     let subject = log_object(cluster, first);
     let mut also: Vec<ObjectRef> = Vec::new();
@@ -159,12 +159,12 @@ pub fn finding(cluster: &Cluster, facts: &[&LogFact], draft: Draft) -> Vec<Candi
 }
 
 /// The last line of a fact as proof.
-pub fn log_proof(fact: &LogFact) -> Proof<Wording> {
+pub(crate) fn log_proof(fact: &LogFact) -> Proof<Wording> {
     Proof::new(fact.last_span, log_note(fact))
 }
 
 /// The note beside the line of a fact.
-pub fn log_note(fact: &LogFact) -> Wording {
+pub(crate) fn log_note(fact: &LogFact) -> Wording {
     if fact.count > 1 { say!(last_such_log, n = fact.count) } else { Wording::Empty }
 }
 

@@ -16,7 +16,7 @@ fn group(cause: &Candidate) -> Option<&str> {
 }
 
 /// The autoscaler uses the API that does not answer.
-pub fn explains_unread_metrics(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn explains_unread_metrics(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let group = group(cause)?;
     let asks = |id: &ObjectRef| {
         let failed = |it: &&crate::model::event::Event| it.reason.starts_with("FailedGet");

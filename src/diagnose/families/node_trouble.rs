@@ -11,7 +11,7 @@ use crate::model::node_trouble::is_silent;
 use crate::model::object_ref::NODE;
 
 /// Nodes that only a kubelet log shows, if it repeats the line, with the last such line.
-pub fn nodes_from_logs(input: &Input<'_>, signature: &str) -> Vec<(Node, Span)> {
+pub(crate) fn nodes_from_logs(input: &Input<'_>, signature: &str) -> Vec<(Node, Span)> {
     let of_kubelet = |it: &&LogFact| it.namespace.is_none() && it.program.as_deref().is_some_and(|program| program.starts_with("kubelet"));
     let facts = input.logs().filter(|it| it.signature == signature && it.count > 1 && input.nodes.is_empty()).filter(of_kubelet);
     // Some such lines are normal at every start.
@@ -32,7 +32,7 @@ pub fn nodes_from_logs(input: &Input<'_>, signature: &str) -> Vec<(Node, Span)> 
 const TOGETHER_SECS: i64 = 120;
 
 /// The nodes that stopped reporting together, if there are at least two and they are more than half of all nodes.
-pub fn lost_together(cluster: &Cluster) -> Vec<&Node> {
+pub(crate) fn lost_together(cluster: &Cluster) -> Vec<&Node> {
     let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| is_silent(cluster, node) && ready_changed(node).is_some()).collect();
     let with = |first: i64| {
         nodes.iter().copied().filter(move |node| ready_changed(node).is_some_and(|it| (0..=TOGETHER_SECS).contains(&(it - first))))
@@ -46,7 +46,7 @@ pub fn lost_together(cluster: &Cluster) -> Vec<&Node> {
 }
 
 /// The last transition of the Ready condition.
-pub fn ready_changed(node: &Node) -> Option<i64> {
+pub(crate) fn ready_changed(node: &Node) -> Option<i64> {
     node.conditions.get("Ready")?.value.since.map(|it| it.0)
 }
 

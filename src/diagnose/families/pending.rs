@@ -6,7 +6,7 @@ use porthole_catalogue::scheduler::Detail;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, Waiting, refusal};
-pub use crate::diagnose::read::scheduler::{Stuck, Verdict};
+pub(crate) use crate::diagnose::read::scheduler::{Stuck, Verdict};
 use crate::diagnose::texts::families_pending as texts;
 use crate::model::identity::Basis;
 use crate::model::node::Node;
@@ -23,7 +23,7 @@ impl Verdict {
 }
 
 /// The refused pods of one verdict, by workload.
-pub fn with_verdict<'a>(cluster: &Cluster, waiting: &'a Waiting<'a>, wanted: Verdict) -> impl Iterator<Item = &'a Stuck<'a>> {
+pub(crate) fn with_verdict<'a>(cluster: &Cluster, waiting: &'a Waiting<'a>, wanted: Verdict) -> impl Iterator<Item = &'a Stuck<'a>> {
     let verdicts = waiting.verdicts.get_or_init(|| {
         let mut verdicts = BTreeMap::new();
         for stuck in &waiting.refused {
@@ -50,7 +50,7 @@ fn unlisted(input: &Input<'_>) -> Vec<Pod> {
 }
 
 /// The findings of the rule for one verdict.
-pub fn check(input: &Input<'_>, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
+pub(crate) fn check(input: &Input<'_>, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Candidate> {
     let unlisted = input.unlisted_waiting.get_or_init(|| unlisted(input));
     let unlisted = Waiting::new(unlisted.iter().map(Group::new).collect());
     // Each volume has its own place, so such pods wait for different reasons.
@@ -115,7 +115,7 @@ fn verdict(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
 }
 
 /// The scheduler's reason that the verdict is about.
-pub(crate) fn deciding_reason(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> RefusalReason {
+pub fn deciding_reason(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> RefusalReason {
     match verdict(cluster, pod, refusal) {
         Verdict::Unschedulable => RefusalReason::Unschedulable,
         Verdict::Taint => RefusalReason::Taint,
@@ -124,7 +124,7 @@ pub(crate) fn deciding_reason(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_
 }
 
 /// The cordoned nodes that have the labels that the pod requires, and no other taint that keeps it away.
-pub fn cordoned_matches<'a>(cluster: &'a Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Vec<&'a Node> {
+pub(crate) fn cordoned_matches<'a>(cluster: &'a Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Vec<&'a Node> {
     let choice = NodeChoice::of(pod);
     if !refusal.reasons.iter().any(Reason::is_cordon) || choice.is_empty() {
         return Vec::new();
@@ -149,7 +149,7 @@ fn only_control_plane_is_tainted(cluster: &Cluster, refusal: &Refusal<'_>) -> bo
 
 /// Returns a test for the cordoned nodes that could take a waiting pod. A control-plane node is often kept cordoned, and counts only if it
 /// is the last choice.
-pub fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&Node) -> bool + use<'a>> {
+pub(crate) fn blocking_cordons<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<impl Fn(&Node) -> bool + use<'a>> {
     let refusal = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon))?;
     let choice = NodeChoice::of(pod);
     let fits = move |node: &Node| is_only_cordoned(pod, node) && choice.matches(node) != Some(false);
@@ -279,7 +279,7 @@ fn title(stuck: &Stuck<'_>, tail: &Wording) -> Wording {
 
 /// The texts of a rule about waiting pods.
 #[derive(Clone)]
-pub struct Words {
+pub(crate) struct Words {
     /// The end of the title: why no node takes them.
     pub tail: Wording,
     pub why: Wording,
@@ -289,7 +289,7 @@ pub struct Words {
 }
 
 /// The finding; its first line is the scheduler's.
-pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Candidate {
+pub(crate) fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Candidate {
     let group = &stuck.group;
     let first = stuck.pod;
     let pods = group.quote(say!(note_waiting_node));

@@ -36,7 +36,7 @@ fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof<Wor
 }
 
 /// The finding about nodes that lack the agent. `why` describes the consequence, given the product's name.
-pub fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Wording) -> Option<Candidate> {
+pub(crate) fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Wording) -> Option<Candidate> {
     let (nodes, product, evidence) = lacking(cluster, role)?;
     let name = products::name(product);
     Some(

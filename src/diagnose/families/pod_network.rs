@@ -10,7 +10,7 @@ use crate::model::event::Event;
 use crate::model::pod::Pod;
 
 /// Whether all pods are listed and none belongs to a network plugin.
-pub fn is_absent(cluster: &Cluster) -> bool {
+pub(crate) fn is_absent(cluster: &Cluster) -> bool {
     let of_network = |role: Role| matches!(role, Role::Cni | Role::CniController);
     let any = cluster.has_role(of_network);
     // MicroK8s has its own, which ran outside pods before 1.19.
@@ -19,7 +19,7 @@ pub fn is_absent(cluster: &Cluster) -> bool {
 }
 
 /// Whether the DNS pods wait for a missing pod network.
-pub fn dns_waits(input: &Input<'_>, pods: &[&Pod]) -> bool {
+pub(crate) fn dns_waits(input: &Input<'_>, pods: &[&Pod]) -> bool {
     let waiting = !pods.is_empty() && pods.iter().all(|pod| pod.state().is_starting());
     let otherwise = pods.iter().flat_map(|pod| input.events_of(pod)).any(fails_otherwise);
     waiting && !otherwise && !no_nodes(input) && is_absent(input)

@@ -13,7 +13,7 @@ use crate::model::pod::Pod;
 #[derive(Debug)]
 pub struct Placing<'a> {
     /// Static pods whose names end with that of a node, by node.
-    pub by_name: Map<&'a str, Vec<&'a Pod>>,
+    pub(crate) by_name: Map<&'a str, Vec<&'a Pod>>,
     /// Pods that wait for a node.
     pub waiting: Vec<&'a Pod>,
     /// Pods on an unknown node.

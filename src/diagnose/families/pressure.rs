@@ -10,7 +10,7 @@ use crate::model::object_ref::NODE;
 use crate::model::query::pods::{pod_line, pod_status};
 
 /// The texts for one kind of pressure.
-pub struct Words {
+pub(crate) struct Words {
     /// What the node lacks, as the end of a sentence.
     pub does: fn() -> Wording,
     /// Why the pressure matters.
@@ -22,7 +22,7 @@ pub struct Words {
 }
 
 /// Findings from the node condition, else from the kubelet log.
-pub fn check(input: &Input<'_>, rule: &'static str, condition: &str, words: &Words) -> Vec<Candidate> {
+pub(crate) fn check(input: &Input<'_>, rule: &'static str, condition: &str, words: &Words) -> Vec<Candidate> {
     let mut found: Vec<Candidate> = input.nodes.values().filter_map(|node| by_node(input, rule, condition, node, words)).collect();
     // A kubelet's log without a list of nodes.
     if input.nodes.is_empty()

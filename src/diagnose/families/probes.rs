@@ -7,12 +7,12 @@ use crate::model::event::Event;
 use crate::model::probe::ProbeTiming;
 
 /// The newest event in which a probe of that name (`Readiness`, `Liveness`, `Startup`) failed.
-pub fn failed_probe<'a>(input: &Input<'_>, pod: &'a Pod, probe: &str) -> Option<&'a Event> {
+pub(crate) fn failed_probe<'a>(input: &Input<'_>, pod: &'a Pod, probe: &str) -> Option<&'a Event> {
     newest_event(input.events_of(pod).filter(|it| it.reason == "Unhealthy" && it.message.starts_with(probe)))
 }
 
 /// What the answer to a probe says about the cause.
-pub fn explain_probe_answer(message: &str) -> Wording {
+pub(crate) fn explain_probe_answer(message: &str) -> Wording {
     let code = message.split_once("statuscode: ").map(|(_, code)| code.trim());
     let has = |words: &[&str]| words.iter().any(|word| message.contains(word));
     match code {
@@ -28,7 +28,7 @@ pub fn explain_probe_answer(message: &str) -> Wording {
 }
 
 /// The fix for a probe failure that more time would not help: the probe got a response, or there is no route.
-pub fn probe_fix(message: &str) -> Option<Wording> {
+pub(crate) fn probe_fix(message: &str) -> Option<Wording> {
     let code = message.split_once("statuscode: ").map(|(_, code)| code.trim());
     Some(match code {
         Some("404") => say!(fix_correct_probe),
@@ -43,7 +43,7 @@ pub fn probe_fix(message: &str) -> Option<Wording> {
 }
 
 /// Seconds that a probe gives a container before it is killed: delay + period × failures.
-pub fn budget(pod: &Pod, probe: &str) -> Option<u64> {
+pub(crate) fn budget(pod: &Pod, probe: &str) -> Option<u64> {
     budget_of(&pod.containers.iter().find_map(|it| it.probes.get(probe))?.value)
 }
 

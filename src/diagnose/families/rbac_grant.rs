@@ -10,7 +10,7 @@ use crate::diagnose::texts::families_rbac_grant as texts;
 
 /// A missing permission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Right<'a> {
+pub(crate) struct Right<'a> {
     /// The user that was refused.
     pub user: &'a str,
     /// `get`, `list`, …
@@ -26,7 +26,7 @@ pub struct Right<'a> {
 
 /// The kind of user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum UserKind<'a> {
+pub(crate) enum UserKind<'a> {
     /// A program in a pod: namespace and name of its account.
     Account(&'a str, &'a str),
     /// An anonymous user.
@@ -40,7 +40,7 @@ pub enum UserKind<'a> {
 impl<'a> Right<'a> {
     /// `secrets "db" is forbidden: User "x" cannot get resource "secrets" in API group "" in the namespace "shop"`.
     /// Source: k8s.io/apiserver, `forbiddenMessage` in pkg/endpoints/handlers/responsewriters/errors.go.
-    pub fn refused(message: &'a str) -> Option<Self> {
+    pub(crate) fn refused(message: &'a str) -> Option<Self> {
         let verb = between(message, "\" cannot ", " ")?;
         // Up to release 1.11: `cannot list deployments.extensions at the cluster scope`.
         let old = || message.split_once("\" cannot ").and_then(|(_, rest)| rest.split(' ').nth(1)).unwrap_or_default();
@@ -59,7 +59,7 @@ impl<'a> Right<'a> {
     }
 
     /// The kind of user that lacks it.
-    pub fn user_kind(&self) -> UserKind<'a> {
+    pub(crate) fn user_kind(&self) -> UserKind<'a> {
         match self.user.strip_prefix("system:") {
             Some("anonymous") => UserKind::Nobody,
             Some(rest) => match rest.strip_prefix("serviceaccount:").and_then(|it| it.split_once(':')) {
@@ -71,7 +71,7 @@ impl<'a> Right<'a> {
     }
 
     /// `deployments.apps/scale`, as kubectl takes it.
-    pub fn resource(&self) -> String {
+    pub(crate) fn resource(&self) -> String {
         let (plural, sub) = self.resource.split_once('/').unzip();
         let group = if self.group.is_empty() { String::new() } else { format!(".{}", self.group) };
         format!("{}{group}{}", plural.unwrap_or(self.resource), sub.map(|it| format!("/{it}")).unwrap_or_default())
@@ -79,7 +79,7 @@ impl<'a> Right<'a> {
 
     /// Whether it grants much more than it seems: reading `nodes/proxy` allows commands in every pod of a node.
     /// Source: kubernetes.io, "RBAC good practices", access to the proxy subresource of nodes.
-    pub fn is_master_key(&self) -> bool {
+    pub(crate) fn is_master_key(&self) -> bool {
         self.resource == "nodes/proxy"
     }
 
@@ -133,7 +133,7 @@ fn has_generated_part(name: &str) -> bool {
 }
 
 /// Groups refusals by permission. It stays limited to one object if no other was requested.
-pub fn by_right<'a, T>(refused: impl Iterator<Item = (Right<'a>, T)>) -> Vec<(Right<'a>, Vec<T>)> {
+pub(crate) fn by_right<'a, T>(refused: impl Iterator<Item = (Right<'a>, T)>) -> Vec<(Right<'a>, Vec<T>)> {
     let mut found: Vec<(Right<'a>, Vec<T>)> = Vec::new();
     let mut positions = BTreeMap::new();
     for (right, source) in refused {
@@ -150,6 +150,6 @@ pub fn by_right<'a, T>(refused: impl Iterator<Item = (Right<'a>, T)>) -> Vec<(Ri
 }
 
 /// What to do instead of granting `nodes/proxy`.
-pub fn no_master_key() -> Wording {
+pub(crate) fn no_master_key() -> Wording {
     say!(why)
 }

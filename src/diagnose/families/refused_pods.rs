@@ -7,7 +7,7 @@ use crate::model::event::Event;
 use crate::model::identity::whole_of;
 
 /// A workload whose pods are rejected.
-pub struct Refused<'a> {
+pub(crate) struct Refused<'a> {
     /// The Deployment of a ReplicaSet, else the controller itself.
     pub workload: ObjectRef,
     /// The last event.
@@ -15,7 +15,7 @@ pub struct Refused<'a> {
 }
 
 /// The workloads with an event that contains one of these words, unless they have all their pods by now.
-pub fn refused<'a>(input: &'a Input<'_>, words: &[&str]) -> Vec<Refused<'a>> {
+pub(crate) fn refused<'a>(input: &'a Input<'_>, words: &[&str]) -> Vec<Refused<'a>> {
     let mut found: BTreeMap<ObjectRef, &Event> = BTreeMap::new();
     for event in input.events().filter(|it| it.reason == "FailedCreate" && words.iter().any(|word| it.message.contains(word))) {
         let Some(id) = event.object.as_ref().filter(|id| !complete(input, id)) else { continue };
@@ -34,12 +34,12 @@ fn complete(cluster: &Cluster, id: &ObjectRef) -> bool {
 }
 
 /// The Deployment of a `ReplicaSet`, else the controller itself.
-pub fn workload(cluster: &Cluster, id: &ObjectRef) -> ObjectRef {
+pub(crate) fn workload(cluster: &Cluster, id: &ObjectRef) -> ObjectRef {
     if id.kind == Kind::ReplicaSet { whole_of(cluster, id) } else { id.clone() }
 }
 
 /// The part of a message between two words.
-pub fn between<'a>(message: &'a str, from: &str, to: &str) -> Option<&'a str> {
+pub(crate) fn between<'a>(message: &'a str, from: &str, to: &str) -> Option<&'a str> {
     let (_, rest) = message.split_once(from)?;
     Some(rest.split_once(to).map_or(rest, |(it, _)| it))
 }

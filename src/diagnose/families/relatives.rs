@@ -20,13 +20,13 @@ pub(crate) fn missing_objects(input: &Input<'_>, candidate: &Candidate) -> Vec<O
 }
 
 /// The object in the API server's error `secret "db" not found`.
-pub(crate) fn not_found_in(message: &str, reporter: &ObjectRef) -> Option<ObjectRef> {
+pub fn not_found_in(message: &str, reporter: &ObjectRef) -> Option<ObjectRef> {
     let (resource, name) = missing(message)?;
     Some(ObjectRef { kind: Kind::parse(resource), namespace: reporter.namespace.clone(), name: name.to_owned() })
 }
 
 /// The custom resources that an object depends on, and that the text does not show.
-pub(crate) fn unseen_dependencies<'a>(cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a ObjectRef> + use<'a> {
+pub fn unseen_dependencies<'a>(cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a ObjectRef> + use<'a> {
     let references = cluster
         .graph
         .references_from(id)
@@ -36,7 +36,7 @@ pub(crate) fn unseen_dependencies<'a>(cluster: &'a Cluster, id: &ObjectRef) -> i
 }
 
 /// The nearest custom resource that controls an object, and that the text does not show. A Helm release is no resource.
-pub(crate) fn unseen_owner(cluster: &Cluster, id: &ObjectRef) -> Option<ObjectRef> {
+pub fn unseen_owner(cluster: &Cluster, id: &ObjectRef) -> Option<ObjectRef> {
     let is_resource = |owner: &ObjectRef| owner.kind.is_custom() && !owner.kind.name().contains(' ');
     // The mark of Argo CD usually has no namespace.
     cluster

@@ -52,7 +52,7 @@ pub(crate) fn duty(name: &str) -> Option<Duty> {
 }
 
 /// Whether the service has recovered: its node is Ready, or a later log line says that it has started.
-pub fn is_up(cluster: &Cluster, fact: &LogFact) -> bool {
+pub(crate) fn is_up(cluster: &Cluster, fact: &LogFact) -> bool {
     cluster.nodes.get(&fact.node(cluster).name).and_then(Node::is_ready) == Some(true)
         || starts_after(cluster, fact.name.as_deref(), fact.last_span)
 }
@@ -139,7 +139,7 @@ pub(crate) fn pods_hit(input: &Input<'_>, unit: &Unit) -> Vec<ObjectRef> {
 }
 
 /// What follows from a failing node service.
-pub const OF_SERVICE: &[Consequence] = &[
+pub(crate) const OF_SERVICE: &[Consequence] = &[
     Consequence::new("node-not-ready", same_node),
     Consequence::new("node-unknown-lost-heartbeat", same_node),
     Consequence::new("kubeadm-failed", kubeadm_waits),
@@ -154,7 +154,7 @@ fn same_node(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wor
 }
 
 /// The effect is about the pod with this log, or about its workload.
-pub fn same_pod(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
+pub(crate) fn same_pod(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let workload = |id: &ObjectRef| input.pods.get(id).map(crate::model::query::workload::workload_of);
     let own = workload(&cause.subject)?;
     (workload(&effect.subject)? == own).then(|| say!(log_shows_reason))

@@ -16,7 +16,7 @@ use crate::model::query::workload::replica_set;
 const GRACE_SECS: i64 = 120;
 
 /// A finding for each pod of `role` that is not ready. `impact` gets the number of others that are ready.
-pub fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wording) -> Vec<Candidate> {
+pub(crate) fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) -> Wording) -> Vec<Candidate> {
     let others = pods_of(input, role).filter(|it| it.is_ready() == Some(true)).count();
     let mut res: Vec<Candidate> = Vec::new();
     let mut nodes = Vec::new();

@@ -10,7 +10,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::pod::Container;
 
 /// The meaning of an exit code, and the fix.
-pub struct Meaning {
+pub(crate) struct Meaning {
     /// What causes this exit code.
     pub why: Text,
     /// What to do.
@@ -19,7 +19,7 @@ pub struct Meaning {
 
 /// The meaning of an exit code. Sources: POSIX for 126 and 127; signal(7) for 128 + signal; containerd internal/cri/server for 128 (could
 /// not start) and 255 (lost), and pkg/oom/v2 for `OOMKilled`, which cgroup v2 also reports if the node ran out of memory.
-pub fn exit_code_meaning(code: i64) -> Meaning {
+pub(crate) fn exit_code_meaning(code: i64) -> Meaning {
     let (why, fix) = match code {
         0 => (texts::why_container_exited(), texts::fix_run_one()),
         126 => (texts::why_command_exists(), texts::fix_correct_permissions()),
@@ -58,30 +58,30 @@ fn placeholder_reason(container: &Container) -> Option<&str> {
 }
 
 /// Whether a container was last killed for memory.
-pub fn out_of_memory(it: &Container) -> bool {
+pub(crate) fn out_of_memory(it: &Container) -> bool {
     let is = |reason: &Option<porthole_base::span::Seen<String>>| reason.as_ref().is_some_and(|it| it.value == "OOMKilled");
     is(&it.reason) || is(&it.last_reason)
 }
 
 /// Whether a container has just failed or waits for its next start.
-pub fn failing(pod: &Pod) -> bool {
+pub(crate) fn failing(pod: &Pod) -> bool {
     pod.state().is_crashing()
 }
 
 /// The fix for what a program logs before it exits.
-pub fn fix_for_log(cluster: &Cluster, log: &LogFact) -> Wording {
+pub(crate) fn fix_for_log(cluster: &Cluster, log: &LogFact) -> Wording {
     // A grant needs its own finding, which checks the account.
     let meaning = log.meaning_in(cluster).filter(|it| !it.entry.has_tag(Tag::Grants));
     meaning.map(|it| fix(&it, &|slot| it.slot(slot).map(Wording::Value))).filter(|it| !it.is_empty()).unwrap_or_else(|| say!(fix_fix_error))
 }
 
 /// Whether two findings share an object.
-pub fn share_object(cause: &Candidate, effect: &Candidate) -> bool {
+pub(crate) fn share_object(cause: &Candidate, effect: &Candidate) -> bool {
     let (few, many) = if cause.also.len() < effect.also.len() { (cause, effect) } else { (effect, cause) };
     few.objects().any(|id| many.is_about(id))
 }
 
 /// A text cut to fit into a sentence.
-pub fn shorten_message(text: &str) -> String {
+pub(crate) fn shorten_message(text: &str) -> String {
     truncate(text, 180)
 }

@@ -8,14 +8,18 @@ use crate::diagnose::texts::families_version_skew as texts;
 use crate::model::node::Node;
 
 /// Version and minor number of the API server; `None` if it was only inferred from the kubelets.
-pub fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {
+pub(crate) fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {
     let version = cluster.version.as_ref()?;
     let own = cluster.nodes.values().all(|node| node.version.as_ref().is_none_or(|it| it.span != version.span));
     Some((version, minor(&version.value)?)).filter(|_| own)
 }
 
 /// The nodes whose kubelet's minor version satisfies `is_so`, and a proof that starts with the first of them.
-pub fn kubelets<'a>(cluster: &'a Cluster, server: &Seen<String>, is_so: &dyn Fn(u32) -> bool) -> Option<(Vec<&'a Node>, Proof<Wording>)> {
+pub(crate) fn kubelets<'a>(
+    cluster: &'a Cluster,
+    server: &Seen<String>,
+    is_so: &dyn Fn(u32) -> bool,
+) -> Option<(Vec<&'a Node>, Proof<Wording>)> {
     let so = |node: &&Node| node.version.as_ref().and_then(|it| minor(&it.value)).is_some_and(is_so);
     let nodes: Vec<&Node> = cluster.nodes.values().filter(so).collect();
     let mut proof = Proof::new(server.span, say!(note_api_server, version = server.value));

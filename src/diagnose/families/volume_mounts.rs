@@ -11,7 +11,7 @@ use crate::model::query::pods::pod_status;
 use crate::model::query::workload::workload_of;
 
 /// Pods of one workload that wait for a volume.
-pub struct Trouble<'a> {
+pub(crate) struct Trouble<'a> {
     /// The first pod.
     pub id: ObjectRef,
     /// That pod, if the text shows more than its events.
@@ -24,7 +24,7 @@ pub struct Trouble<'a> {
 
 /// The kind of problem. Each has its own rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MountProblem {
+pub(crate) enum MountProblem {
     /// The volume is still attached elsewhere.
     MultiAttach,
     /// Attaching fails for another reason.
@@ -55,12 +55,12 @@ fn sort(event: &Event) -> Option<MountProblem> {
 }
 
 /// Kind and name of the missing object of a volume.
-pub fn missing_object(event: &Event) -> Option<(&'static str, &str)> {
+pub(crate) fn missing_object(event: &Event) -> Option<(&'static str, &str)> {
     ["configmap", "secret"].into_iter().find_map(|kind| mention(&event.message, kind).filter(|it| it.is_missing).map(|it| (kind, it.name)))
 }
 
 /// The pods with the given problem, by workload.
-pub fn mount_problems<'a>(input: &'a Input<'_>, wanted: MountProblem) -> Vec<Trouble<'a>> {
+pub(crate) fn mount_problems<'a>(input: &'a Input<'_>, wanted: MountProblem) -> Vec<Trouble<'a>> {
     let mut by_pod: BTreeMap<ObjectRef, (&Event, MountProblem)> = BTreeMap::new();
     for event in input.events() {
         let Some(of) = sort(event) else { continue };
@@ -111,6 +111,6 @@ fn still(cluster: &Cluster, id: &ObjectRef) -> bool {
 }
 
 /// The volume that an event names.
-pub fn volume(event: &Event) -> &str {
+pub(crate) fn volume(event: &Event) -> &str {
     event.message.split_once("volume \"").and_then(|(_, rest)| rest.split('"').next()).unwrap_or_default()
 }

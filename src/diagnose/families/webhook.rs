@@ -16,7 +16,7 @@ pub(crate) const PROXY: &str = "proxyconnect tcp";
 
 /// Why a call failed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Failure {
+pub(crate) enum Failure {
     /// The Service does not answer.
     Backend,
     /// The call times out.
@@ -26,7 +26,7 @@ pub enum Failure {
 }
 
 /// One webhook that fails.
-pub struct Failing<'a> {
+pub(crate) struct Failing<'a> {
     /// The webhook's name.
     pub name: &'a str,
     /// Its Service, if the text names it.
@@ -40,7 +40,7 @@ pub struct Failing<'a> {
 }
 
 /// The kind of failure in an error. Certificates come first: their errors may have a timeout in the URL.
-pub fn webhook_failure(error: &str) -> Option<Failure> {
+pub(crate) fn webhook_failure(error: &str) -> Option<Failure> {
     let any = |words: &[&str]| words.iter().any(|it| error.contains(it));
     if error.contains(PROXY) {
         Some(Failure::Backend)
@@ -64,7 +64,7 @@ pub fn webhook_failure(error: &str) -> Option<Failure> {
 }
 
 /// The webhooks that fail in one way.
-pub fn failing_webhooks<'a>(input: &'a Input<'_>, wanted: Failure) -> Vec<Failing<'a>> {
+pub(crate) fn failing_webhooks<'a>(input: &'a Input<'_>, wanted: Failure) -> Vec<Failing<'a>> {
     let kubectl_errors = input.answers().map(|it| (it.text.as_str(), it.span));
 
     let in_events: BTreeSet<&str> = input.events().filter_map(|it| FailedCall::read(&it.message)).map(|call| call.webhook).collect();
@@ -98,7 +98,7 @@ pub(crate) fn called_service(call: &FailedCall<'_>) -> Option<ObjectRef> {
 }
 
 /// The configuration object with the webhook, if the text shows it.
-pub fn configuration<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a ObjectRef> {
+pub(crate) fn configuration<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a ObjectRef> {
     let kinds = [Kind::ValidatingWebhookConfiguration, Kind::MutatingWebhookConfiguration];
     let mut all = cluster.others.values().filter(|it| kinds.contains(&it.id.kind));
     all.find(|it| it.below("webhooks").any(|(_, value)| value.value == webhook)).map(|it| &it.id)
@@ -111,7 +111,7 @@ fn policy_of<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a str> {
 }
 
 /// The finding for one failing webhook.
-pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Wording, why: &Wording, fix: Wording) -> Option<Candidate> {
+pub(crate) fn finding(cluster: &Cluster, it: &Failing<'_>, title: Wording, why: &Wording, fix: Wording) -> Option<Candidate> {
     let (first, rest) = it.spans.split_first()?;
     let mut evidence = Proof::new(*first, say!(note_failed_call));
     for span in rest {

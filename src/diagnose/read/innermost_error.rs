@@ -25,7 +25,7 @@ const UNINFORMATIVE: &[&str] = &[
 ];
 
 /// The innermost reason of a message; `None` if it has only one.
-pub fn innermost(message: &str) -> Option<&str> {
+pub(crate) fn innermost(message: &str) -> Option<&str> {
     let reason = whole_reason(message)?;
     let end = reason.floor_char_boundary(MAX_REASON_LEN);
     let reason = match reason.get(..end)? {
@@ -78,7 +78,7 @@ fn whole_reason(message: &str) -> Option<&str> {
 }
 
 /// The first clause of an error that has several: what the program tried to do.
-pub fn outermost(message: &str) -> Option<&str> {
+pub(crate) fn outermost(message: &str) -> Option<&str> {
     let (first, _) = message.split_once(": ")?;
     // klog writes `"Sync failed" err="…"`.
     let first = first.split_once("\" err=").map_or(first, |(action, _)| action).trim_matches('"');
@@ -106,7 +106,7 @@ fn message_field(text: &str) -> Option<&str> {
 }
 
 /// `open /run/containerd/io.containerd.runtime.v2.task/k8s.io/4f2a…/rootfs/etc/hosts` → `open …/etc/hosts`, where the text is long.
-pub fn with_short_paths(text: &str) -> Cow<'_, str> {
+pub(crate) fn with_short_paths(text: &str) -> Cow<'_, str> {
     let is_long = |word: &str| word.len() > MAX_PATH_LEN && word.contains('/') && !word.contains("://");
     if text.len() <= MAX_REASON_LEN || !text.split(' ').any(is_long) {
         return text.into();

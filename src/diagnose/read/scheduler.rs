@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
 use porthole_catalogue::scheduler::{self, Summary};
-pub(crate) use porthole_catalogue::scheduler::{Reason, RefusalReason};
+pub use porthole_catalogue::scheduler::{Reason, RefusalReason};
 
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -22,25 +22,25 @@ pub struct Refusal<'a> {
     /// In the order of the text.
     pub reasons: Vec<Reason<'a>>,
     /// The message without the part about preemption.
-    pub words: &'a str,
-    pub span: Span,
+    pub(crate) words: &'a str,
+    pub(crate) span: Span,
 }
 
 impl<'a> Refusal<'a> {
     /// The reasons of one kind.
-    pub fn of_kind(&self, what: RefusalReason) -> impl Iterator<Item = &Reason<'a>> {
+    pub(crate) fn of_kind(&self, what: RefusalReason) -> impl Iterator<Item = &Reason<'a>> {
         self.reasons.iter().filter(move |it| it.what == what)
     }
 
     /// The reason given for the nodes that came closest to fitting.
-    pub fn closest(&self) -> RefusalReason {
+    pub(crate) fn closest(&self) -> RefusalReason {
         self.reasons.iter().map(|it| it.what).max().unwrap_or(RefusalReason::Other)
     }
 }
 
 /// What has to change for the pod to get a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// The pod requests more than the largest node has.
     ExceedsLargest,
     /// No node offers the resource at all.
@@ -68,10 +68,10 @@ pub enum Verdict {
 }
 
 /// Waiting pods with the same situation get the same verdict: the scheduler's words, and what they demand.
-pub type Situation<'a> = (&'a str, Demands<'a>);
+pub(crate) type Situation<'a> = (&'a str, Demands<'a>);
 
 /// Pods of one workload that the scheduler has refused.
-pub struct Stuck<'a> {
+pub(crate) struct Stuck<'a> {
     pub group: Group<'a>,
     /// The pod that the scheduler names.
     pub pod: &'a Pod,
@@ -83,7 +83,7 @@ pub struct Stuck<'a> {
 
 /// Pods that wait for a node, by workload.
 #[derive(Default)]
-pub struct Waiting<'a> {
+pub(crate) struct Waiting<'a> {
     pub refused: Vec<Stuck<'a>>,
     /// Those for which the text has no reason from the scheduler.
     pub unexplained: Vec<Group<'a>>,
@@ -92,11 +92,11 @@ pub struct Waiting<'a> {
 }
 
 impl<'a> Waiting<'a> {
-    pub fn of_cluster(cluster: &'a Cluster) -> Self {
+    pub(crate) fn of_cluster(cluster: &'a Cluster) -> Self {
         Self::new(groups(cluster, |pod| is_unscheduled(pod) && (pod_status(pod) == "Pending" || refusal(pod).is_some())))
     }
 
-    pub fn new(groups: Vec<Group<'a>>) -> Self {
+    pub(crate) fn new(groups: Vec<Group<'a>>) -> Self {
         let mut waiting = Self::default();
         let mut situations: BTreeMap<Situation<'a>, usize> = BTreeMap::new();
         for group in groups {
@@ -127,7 +127,7 @@ pub fn refusal(pod: &Pod) -> Option<Refusal<'_>> {
 }
 
 /// Whether a pod waits to be placed on a node.
-pub fn is_unscheduled(pod: &Pod) -> bool {
+pub(crate) fn is_unscheduled(pod: &Pod) -> bool {
     pod.node.is_none() && pod.deleted.is_none() && pod.status.as_ref().is_none_or(|it| it.value == "Pending") && !started(pod)
 }
 

@@ -3,17 +3,17 @@
 pub(super) mod api_server;
 pub(super) mod attempts;
 pub(crate) mod background;
-pub(crate) mod calls;
+pub mod calls;
 pub(super) mod complaints;
 mod contradiction;
-pub(crate) mod course;
+pub mod course;
 mod drains;
 mod events;
 pub(crate) mod evictions;
 mod logs;
-pub(crate) mod noise;
+pub mod noise;
 pub(crate) mod ready;
-pub(crate) mod requests;
+pub mod requests;
 mod rollouts;
 pub(super) mod survived;
 
@@ -93,7 +93,7 @@ pub(crate) enum Resolution {
 }
 
 /// Whether something that last happened this many seconds ago, such as an exit or an eviction, is over.
-pub(crate) const fn is_old(ago_secs: i64) -> bool {
+pub const fn is_old(ago_secs: i64) -> bool {
     ago_secs > OLD_SECS
 }
 

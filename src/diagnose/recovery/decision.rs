@@ -54,7 +54,7 @@ pub(super) fn decide(cause: &[Tested<'_>], signs: &Signs) -> Outcome {
 }
 
 /// For a finding that a separate, newer text does not have. `None` if no output could show its end.
-pub(crate) fn decide_alone(finding: &Finding, later: &NewerOutputs<'_>) -> Option<Outcome> {
+pub fn decide_alone(finding: &Finding, later: &NewerOutputs<'_>) -> Option<Outcome> {
     let cause = test(Needs::new(later.then, std::iter::once(finding), usize::MAX).cause, later);
     (!cause.is_empty()).then(|| decide(&cause, &Signs::default()))
 }

@@ -77,7 +77,7 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
 }
 
 /// How the headline has changed, or that a part of its check is answered. `line` is the new output.
-pub(crate) fn change_of_answer(before: &Diagnosis, after: &Diagnosis, line: Evidence) -> Option<Answer> {
+pub fn change_of_answer(before: &Diagnosis, after: &Diagnosis, line: Evidence) -> Option<Answer> {
     let (was, now) = (before.headline().title, after.headline().title);
     let state = |finding: &Finding| finding.past_incident().map(|past| past.state);
     let has_cause = after.incidents.first().is_some_and(|first| after.causes.contains(&first.root));
@@ -140,7 +140,7 @@ pub fn answered_by_hand(
 }
 
 /// What the output of a suggested command has done to its incident, if it neither proves nor contradicts a finding.
-pub(crate) fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool, line: Evidence) -> Option<Answer> {
+pub fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool, line: Evidence) -> Option<Answer> {
     let (incident, _) = asked_by(before, is_suggested)?;
     let was = before.findings.get(incident.root)?;
     let same = |other: &&Incident| after.findings.get(other.root).is_some_and(|now| now.rule == was.rule && now.subject == was.subject);
@@ -152,7 +152,7 @@ pub(crate) fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: 
 }
 
 /// The first incident that suggests a command, with that step.
-pub(crate) fn asked_by<'a>(diagnosis: &'a Diagnosis, is_suggested: &dyn Fn(&str) -> bool) -> Option<(&'a Incident, &'a Step)> {
+pub fn asked_by<'a>(diagnosis: &'a Diagnosis, is_suggested: &dyn Fn(&str) -> bool) -> Option<(&'a Incident, &'a Step)> {
     diagnosis
         .incidents
         .iter()
@@ -160,7 +160,7 @@ pub(crate) fn asked_by<'a>(diagnosis: &'a Diagnosis, is_suggested: &dyn Fn(&str)
 }
 
 /// The steps that settle an incident, then those of its findings.
-pub(crate) fn steps_of<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a Step> {
+pub fn steps_of<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a Step> {
     let of_findings = incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(|finding| &finding.next);
     incident.settle.iter().chain(of_findings)
 }

@@ -13,17 +13,14 @@ const MAX_COMPARED: usize = 64;
 
 /// The findings of one state. It answers with their indices.
 #[derive(Default)]
-pub(crate) struct Matcher<'a> {
+pub struct Matcher<'a> {
     by_workload: BTreeMap<WorkloadId<'a>, BTreeMap<&'a str, BTreeSet<usize>>>,
     by_object: BTreeMap<(&'a str, &'a ObjectRef), Vec<usize>>,
 }
 
 impl<'a> Matcher<'a> {
     /// `workload_of` can add a namespace that the text lacks.
-    pub(crate) fn of_findings(
-        findings: impl IntoIterator<Item = &'a Finding>,
-        workload_of: impl Fn(&'a ObjectRef) -> WorkloadId<'a>,
-    ) -> Self {
+    pub fn of_findings(findings: impl IntoIterator<Item = &'a Finding>, workload_of: impl Fn(&'a ObjectRef) -> WorkloadId<'a>) -> Self {
         let mut matcher = Self::default();
         for (at, finding) in findings.into_iter().enumerate() {
             for id in finding.objects() {
@@ -39,7 +36,7 @@ impl<'a> Matcher<'a> {
     }
 
     /// The findings of any rule about a workload.
-    pub(crate) fn about(&'a self, workload: WorkloadId<'a>) -> impl Iterator<Item = usize> {
+    pub fn about(&'a self, workload: WorkloadId<'a>) -> impl Iterator<Item = usize> {
         workload.values_in(&self.by_workload).flat_map(BTreeMap::values).flatten().copied()
     }
 
@@ -49,7 +46,7 @@ impl<'a> Matcher<'a> {
     }
 
     /// The one among its own `findings` that is most like a finding of the other state: by its object, then by its title.
-    pub(crate) fn counterpart(
+    pub fn counterpart(
         &'a self,
         findings: &[Finding],
         other: &'a Finding,

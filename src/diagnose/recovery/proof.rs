@@ -41,11 +41,11 @@ impl TestResult {
 }
 
 /// The outputs that followed an earlier state.
-pub(crate) struct NewerOutputs<'a> {
-    pub then: &'a Cluster,
-    pub now: &'a Cluster,
+pub struct NewerOutputs<'a> {
+    pub(crate) then: &'a Cluster,
+    pub(crate) now: &'a Cluster,
     /// Whether a line of `now` was printed after `then`.
-    pub has: Box<dyn Fn(Span) -> bool + 'a>,
+    pub(crate) has: Box<dyn Fn(Span) -> bool + 'a>,
     /// The newer logs with their pods, by the name of their workload.
     logs: OnceCell<BTreeMap<String, Vec<(ObjectRef, &'a LogText)>>>,
     /// The runs of each command, and under `None` those of any kubectl command.
@@ -56,7 +56,7 @@ pub(crate) struct NewerOutputs<'a> {
 }
 
 impl<'a> NewerOutputs<'a> {
-    pub(crate) fn new(then: &'a Cluster, now: &'a Cluster, has: impl Fn(Span) -> bool + 'a) -> Self {
+    pub fn new(then: &'a Cluster, now: &'a Cluster, has: impl Fn(Span) -> bool + 'a) -> Self {
         Self {
             then,
             now,

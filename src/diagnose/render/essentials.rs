@@ -23,7 +23,7 @@ use crate::model::identity::WorkloadId;
 use crate::model::query::pods::{pod_line, pod_reason};
 
 /// Three rows of a terminal. A shorter quote is often cut into fragments.
-pub(crate) const MAX_PROOF_BYTES: usize = 190;
+pub const MAX_PROOF_BYTES: usize = 190;
 const MAX_LONG_PROOF_BYTES: usize = 300;
 /// Equal lines are dropped later, so there are more than the answer shows.
 const MAX_PROOFS: usize = 4;
@@ -144,7 +144,7 @@ fn proof_of(message: &Message<'_>) -> String {
 }
 
 /// A line as short as it can be without losing words that the catalogue has read.
-pub(crate) fn shorten_proof(line: &str) -> String {
+pub fn shorten_proof(line: &str) -> String {
     let short = shorten_quote(line, MAX_PROOF_BYTES);
     let is_kept = |words: Range<usize>| line.get(words).is_none_or(|words| short.contains(words.trim()));
     if !short.contains('…') || fixed_words(line).into_iter().all(|(_, words)| is_kept(words)) {

@@ -54,7 +54,7 @@ impl Candidate {
 }
 
 impl Suggestion {
-    pub(crate) fn step(&self) -> Step {
+    pub fn step(&self) -> Step {
         self.command.step_at(self.place.clone(), self.purpose.phrase())
     }
 }

@@ -25,17 +25,17 @@ impl Fix {
     }
 
     /// Whether the short form leaves out a cause.
-    pub(crate) fn is_cut(&self) -> bool {
+    pub fn is_cut(&self) -> bool {
         self.open_causes() > MAX_CAUSES
     }
 
     /// Each command to run gets a line of its own.
-    pub(crate) fn lines(&self, lang: Lang) -> Vec<FixLine> {
+    pub fn lines(&self, lang: Lang) -> Vec<FixLine> {
         self.write_lines(lang, 0)
     }
 
     /// So does each of the first causes. The others are left out.
-    pub(crate) fn short_lines(&self, lang: Lang) -> Vec<FixLine> {
+    pub fn short_lines(&self, lang: Lang) -> Vec<FixLine> {
         self.write_lines(lang, if self.open_causes() > 1 { self.open_causes() } else { 0 })
     }
 

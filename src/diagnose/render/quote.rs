@@ -42,7 +42,7 @@ enum Weight {
 }
 
 /// The line in at most `max_bytes`, with ` … ` for what is left out.
-pub(crate) fn shorten_quote(line: &str, max_bytes: usize) -> String {
+pub fn shorten_quote(line: &str, max_bytes: usize) -> String {
     if line.len() <= max_bytes {
         return line.to_owned();
     }
@@ -80,7 +80,7 @@ pub(crate) fn shorten_quote(line: &str, max_bytes: usize) -> String {
 }
 
 /// The line with at most two spaces between the columns of a table.
-pub(crate) fn without_padding(line: &str) -> String {
+pub fn without_padding(line: &str) -> String {
     cells_of(line).collect::<Vec<_>>().join("  ")
 }
 

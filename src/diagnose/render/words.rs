@@ -14,7 +14,7 @@ use crate::model::object_ref::{NAME, NODE, POD};
 const POD_NOUNS: [&str; 4] = ["The pod ", "the pod ", "Pod ", "pod "];
 
 impl Wording {
-    pub(crate) fn phrase(&self) -> Phrase {
+    pub fn phrase(&self) -> Phrase {
         match self {
             Self::Empty => Phrase::default(),
             Self::Value(value) => Phrase::untranslated(value),

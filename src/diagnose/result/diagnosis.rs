@@ -107,7 +107,8 @@ pub struct Gap {
 
 impl Diagnosis {
     /// Whether the headline is a doubt about an object, a note or a part of the input.
-    pub(crate) const fn is_in_doubt(&self) -> bool {
+    #[doc(hidden)]
+    pub const fn is_in_doubt(&self) -> bool {
         matches!(self.limit, Some(Limit::Unsettled | Limit::Unjudged))
     }
 
@@ -118,7 +119,8 @@ impl Diagnosis {
     }
 
     /// [`Self::of_no_incident`] without the notes about earlier incidents, which are shown as stories.
-    pub(crate) fn notes(&self) -> (Vec<usize>, Vec<usize>) {
+    #[doc(hidden)]
+    pub fn notes(&self) -> (Vec<usize>, Vec<usize>) {
         let (posture, mut notes) = self.of_no_incident();
         notes.retain(|at| self.findings.get(*at).is_some_and(|note| note.past_incident().is_none()));
         (posture, notes)

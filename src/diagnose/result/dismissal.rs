@@ -19,7 +19,7 @@ pub struct Dismissal {
 
 impl Dismissal {
     /// Whether this dismissal applies to `finding`.
-    pub fn covers(&self, finding: &Finding) -> bool {
+    pub(crate) fn covers(&self, finding: &Finding) -> bool {
         self.applies_to(&finding.rule, &finding.subject)
     }
 

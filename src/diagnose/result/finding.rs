@@ -64,7 +64,7 @@ pub enum Place {
 }
 
 /// How a sentence names the node of a [`Place`]. `NODE` stands for one whose name the text does not show.
-pub(crate) fn node_in_words(node: &str) -> Phrase {
+pub fn node_in_words(node: &str) -> Phrase {
     if node == NODE { porthole_base::phrase!("the affected node", "相关节点") } else { Phrase::untranslated(node) }
 }
 
@@ -81,7 +81,8 @@ pub struct Proof<Note = Phrase> {
     #[serde(default)]
     is_conclusive: bool,
     #[serde(default)]
-    pub(crate) marks: Option<Box<Marks>>,
+    #[doc(hidden)]
+    pub marks: Option<Box<Marks>>,
 }
 
 impl<Note> Proof<Note> {
@@ -195,15 +196,18 @@ impl Finding {
         &self.evidence.edits
     }
 
-    pub(crate) fn is_relay(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_relay(&self) -> bool {
         self.evidence.marks.as_ref().is_some_and(|marks| marks.is_relay)
     }
 
-    pub(crate) fn reported(&self) -> Option<&Reported> {
+    #[doc(hidden)]
+    pub fn reported(&self) -> Option<&Reported> {
         self.evidence.marks.as_ref()?.reported.as_ref()
     }
 
-    pub(crate) fn essentials(&self) -> Option<&Essentials> {
+    #[doc(hidden)]
+    pub fn essentials(&self) -> Option<&Essentials> {
         self.evidence.marks.as_ref()?.essentials.as_ref()
     }
 
@@ -212,44 +216,53 @@ impl Finding {
     }
 
     /// The id of the article about the part of the cluster whose absence it reports.
-    pub(crate) fn absent_part(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn absent_part(&self) -> Option<&str> {
         self.evidence.marks.as_ref()?.absent_part.as_deref()
     }
 
     /// For the root of an incident, its cause in a few words.
-    pub(crate) fn brief(&self) -> Option<&Phrase> {
+    #[doc(hidden)]
+    pub fn brief(&self) -> Option<&Phrase> {
         self.essentials()?.brief.as_ref()
     }
 
     /// For the root of an incident, the other objects, or one pod of each other workload, that fail just as its subject does.
-    pub(crate) fn peers(&self) -> &[ObjectRef] {
+    #[doc(hidden)]
+    pub fn peers(&self) -> &[ObjectRef] {
         self.essentials().map_or(&[], |essentials| &essentials.peers)
     }
 
     /// For the root of an incident, the commands that would show its repair.
-    pub(crate) fn check(&self) -> &[Step] {
+    #[doc(hidden)]
+    pub fn check(&self) -> &[Step] {
         self.essentials().map_or(&[], |essentials| &essentials.check)
     }
 
     /// The commands of that check whose output has already shown what it had to.
-    pub(crate) fn answered_checks(&self) -> &[String] {
+    #[doc(hidden)]
+    pub fn answered_checks(&self) -> &[String] {
         self.evidence.marks.as_ref().map_or(&[], |marks| &marks.answered_checks)
     }
 
     /// Whether its cause is merely the usual one.
-    pub(crate) fn is_possible_effect(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_possible_effect(&self) -> bool {
         self.evidence.marks.as_ref().is_some_and(|marks| marks.is_possible_effect)
     }
 
-    pub(crate) fn past_incident(&self) -> Option<&PastIncident> {
+    #[doc(hidden)]
+    pub fn past_incident(&self) -> Option<&PastIncident> {
         self.evidence.marks.as_ref()?.past.as_ref()
     }
 
-    pub(crate) fn has_tag(&self, tag: Tag) -> bool {
+    #[doc(hidden)]
+    pub fn has_tag(&self, tag: Tag) -> bool {
         rule_with_id(&self.rule).is_some_and(|rule| rule.tags.contains(&tag)) || entry(&self.rule).is_some_and(|entry| entry.has_tag(tag))
     }
 
-    pub(crate) fn log_line(&self) -> Option<Span> {
+    #[doc(hidden)]
+    pub fn log_line(&self) -> Option<Span> {
         self.evidence.marks.as_ref()?.log_line
     }
 

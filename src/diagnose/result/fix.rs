@@ -9,7 +9,7 @@ use crate::diagnose::command::Command;
 use crate::diagnose::result::finding::Finding;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Fix {
+pub struct Fix {
     pub(crate) clauses: Vec<Clause>,
 }
 
@@ -24,9 +24,9 @@ pub(crate) enum Clause {
 
 /// Sentences in both languages, with the commands in them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Prose {
-    pub english: Vec<Piece>,
-    pub chinese: Vec<Piece>,
+pub struct Prose {
+    pub(crate) english: Vec<Piece>,
+    pub(crate) chinese: Vec<Piece>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,7 +45,7 @@ pub(crate) struct FixCommand {
 
 /// What an output prints on a line of its own.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum FixLine {
+pub enum FixLine {
     Prose(String),
     Cause(String),
     Command { line: String, makes_changes: bool },
@@ -53,7 +53,8 @@ pub(crate) enum FixLine {
 
 impl Finding {
     /// A finding that a user of the library has built has only the text of its fix.
-    pub(crate) fn typed_fix(&self) -> Cow<'_, Fix> {
+    #[doc(hidden)]
+    pub fn typed_fix(&self) -> Cow<'_, Fix> {
         match self.evidence.marks.as_ref().and_then(|marks| marks.fix.as_ref()) {
             Some(fix) => Cow::Borrowed(fix),
             None => Cow::Owned(Fix::of_advice(&self.fix)),
@@ -80,22 +81,22 @@ impl Fix {
     }
 
     /// How many possible causes it begins with.
-    pub(crate) fn open_causes(&self) -> usize {
+    pub fn open_causes(&self) -> usize {
         self.clauses.iter().take_while(|clause| matches!(clause, Clause::Cause(_))).count()
     }
 
     /// Whether it has a command that makes a change.
-    pub(crate) fn has_change(&self) -> bool {
+    pub fn has_change(&self) -> bool {
         self.commands().any(|command| command.makes_changes)
     }
 
     /// Whether such a command can be run as it is shown.
-    pub(crate) fn has_runnable_change(&self) -> bool {
+    pub fn has_runnable_change(&self) -> bool {
         self.commands().any(|command| command.makes_changes && command.is_runnable())
     }
 
     /// Whether it has a command that was written for this input.
-    pub(crate) fn has_exact_change(&self) -> bool {
+    pub fn has_exact_change(&self) -> bool {
         self.clauses.iter().any(|clause| matches!(clause, Clause::Change(_)))
     }
 

@@ -97,7 +97,8 @@ impl Diagnosis {
     }
 
     /// The headline, and the finding that it names if that is in no incident.
-    pub(crate) fn headline_and_note(&self) -> (Headline, Option<&Finding>) {
+    #[doc(hidden)]
+    pub fn headline_and_note(&self) -> (Headline, Option<&Finding>) {
         let verdict = Verdict::from_diagnosis(self);
         let quote = |severity, title, why| (Headline { verdict, severity: Some(severity), title, why }, None);
         let worded = |title: Phrase, why| Headline { verdict, severity: None, title, why: Some(why) };
@@ -167,7 +168,8 @@ impl Diagnosis {
     }
 
     /// Beside an incident, the only doubt is about manifests that were skipped or incidents that are hidden.
-    pub(crate) fn with_skipped(&self, fault: &Phrase) -> Phrase {
+    #[doc(hidden)]
+    pub fn with_skipped(&self, fault: &Phrase) -> Phrase {
         match self.doubt.as_ref().filter(|_| matches!(self.limit, Some(Limit::Unsettled | Limit::OneNamespace))) {
             Some(skipped) => Phrase { en: format!("{}; {}", fault.en, skipped.en), zh: format!("{}；{}", fault.zh, skipped.zh) },
             None => fault.clone(),

@@ -14,14 +14,14 @@ use crate::model::query::pods::list_names;
 /// Two can fail alike by chance, and their own titles say more.
 const MIN_WORKLOADS: usize = 3;
 
-pub(crate) struct Row {
+pub struct Row {
     /// The indices of its incidents, in order.
     pub incidents: Vec<usize>,
     /// `None` for a single incident.
     pub group: Option<Group>,
 }
 
-pub(crate) struct Group {
+pub struct Group {
     /// `5 workloads cannot pull their images: basket, menu, ovens +2`
     pub title: Phrase,
     /// A sentence about what they have in common; empty if nothing.
@@ -29,19 +29,19 @@ pub(crate) struct Group {
 }
 
 /// Each row is in the place of its first incident.
-pub(crate) fn rows(diagnosis: &Diagnosis) -> Vec<Row> {
+pub fn rows(diagnosis: &Diagnosis) -> Vec<Row> {
     rows_of(diagnosis, &|_| true)
 }
 
 /// The roots of the other incidents in the row of one.
-pub(crate) fn other_roots(diagnosis: &Diagnosis, open: usize) -> Vec<&Finding> {
+pub fn other_roots(diagnosis: &Diagnosis, open: usize) -> Vec<&Finding> {
     let row = rows(diagnosis).into_iter().find(|row| row.incidents.contains(&open));
     let others = row.into_iter().flat_map(|row| row.incidents).filter(|at| *at != open);
     others.filter_map(|at| diagnosis.findings.get(diagnosis.incidents.get(at)?.root)).collect()
 }
 
 /// The rows of the incidents with some indices.
-pub(crate) fn rows_of(diagnosis: &Diagnosis, is_listed: &dyn Fn(usize) -> bool) -> Vec<Row> {
+pub fn rows_of(diagnosis: &Diagnosis, is_listed: &dyn Fn(usize) -> bool) -> Vec<Row> {
     let single = |at: usize| Row { incidents: vec![at], group: None };
     let mut rows = Vec::new();
     let mut alike: BTreeMap<_, Vec<(usize, &Finding, &Trouble)>> = BTreeMap::new();

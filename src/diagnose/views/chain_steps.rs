@@ -44,12 +44,12 @@ pub(crate) fn is_same_line(one: Span, other: Span) -> bool {
 }
 
 /// The effects that are steps of their own.
-pub(crate) fn effects<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a Effect> {
+pub fn effects<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a Effect> {
     incident.effects.iter().filter(move |effect| !is_restatement(diagnosis, incident, effect))
 }
 
 /// The effects of an incident, grouped into steps by cause and rule, along the path from the root to the entry. Restatements are left out.
-pub(crate) fn effect_groups(diagnosis: &Diagnosis, incident: usize) -> impl Iterator<Item = &[Effect]> {
+pub fn effect_groups(diagnosis: &Diagnosis, incident: usize) -> impl Iterator<Item = &[Effect]> {
     let rule = |it: &Effect| diagnosis.findings.get(it.finding).map(|finding| &finding.rule);
     let incident = diagnosis.incidents.get(incident);
     let is_step = move |effect: &Effect| incident.is_some_and(|it| !is_restatement(diagnosis, it, effect));
@@ -70,7 +70,7 @@ pub(crate) fn effect_groups(diagnosis: &Diagnosis, incident: usize) -> impl Iter
 
 /// The evidence for each step, keyed by the index of its finding. Every step first gets its strongest unused line, then the remaining lines
 /// are distributed.
-pub(crate) fn lines(diagnosis: &Diagnosis, incident: &Incident) -> BTreeMap<usize, Vec<Evidence>> {
+pub fn lines(diagnosis: &Diagnosis, incident: &Incident) -> BTreeMap<usize, Vec<Evidence>> {
     let steps = std::iter::once(incident.root).chain(effects(diagnosis, incident).map(|effect| effect.finding));
     let steps: Vec<(usize, &Finding)> = steps.filter_map(|at| Some((at, diagnosis.findings.get(at)?))).collect();
     let mut taken: BTreeMap<(SourceId, u32), Vec<Span>> = BTreeMap::new();

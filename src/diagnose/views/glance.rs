@@ -62,7 +62,7 @@ pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
 }
 
 /// Whether the text proves the cause, so that the fix comes before any further check.
-pub(crate) fn is_proved(diagnosis: &Diagnosis, incident: &Incident) -> bool {
+pub fn is_proved(diagnosis: &Diagnosis, incident: &Incident) -> bool {
     let Some(root) = diagnosis.findings.get(incident.root) else { return false };
     root.evidence.is_conclusive() && incident.confidence >= root.confidence && root.essentials().is_none_or(|own| !own.needs_confirmation)
 }
@@ -85,7 +85,7 @@ pub(crate) fn further_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident
 }
 
 /// Whether every prompt with the command of a step shows a different node from the one that the step names.
-pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool {
+pub fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool {
     let Place::Node(node) = &step.place else { return false };
     let command = Request::new(&step.as_typed());
     let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&Request::parse(typed))).peekable();
@@ -109,7 +109,7 @@ const QUICK_RESTARTS: u64 = 10;
 
 /// Seconds from the first sign of an incident to this output. `None` if a crash loop has more restarts than fit into that time, because the
 /// sign is then only that of a late crash.
-pub(crate) fn incident_age(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<i64> {
+pub fn incident_age(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<i64> {
     let (secs, _) = age_and_start(cluster, diagnosis, incident)?;
     let pods = diagnosis.findings.get(incident.root)?.objects().take(MAX_OBJECTS_OF_FINDING).filter_map(|id| cluster.pods.get(id));
     let looping = pods.filter(|pod| pod_status(pod).ends_with("CrashLoopBackOff"));

@@ -26,7 +26,7 @@ pub(crate) const STILL_FAILING: Text = text!("Still failing", "仍未恢复");
 
 /// A printed age counts from its output, which can be much later than the newest time in the text. So the two are never converted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum When {
+pub enum When {
     At(Stamp),
     SecondsAgo(i64),
 }
@@ -47,7 +47,7 @@ impl When {
 
 /// In the order in which simultaneous moments are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum Stage {
+pub enum Stage {
     Change,
     Failure,
     /// The first error in a log, which may be only its tail.
@@ -59,7 +59,7 @@ pub(crate) enum Stage {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct KeyMoment {
+pub struct KeyMoment {
     pub when: When,
     pub stage: Stage,
     /// Two or three words.
@@ -73,7 +73,7 @@ impl KeyMoment {
 }
 
 /// The moments of an open incident, the oldest first. Empty unless the text dates two.
-pub(crate) fn of_open(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Vec<KeyMoment> {
+pub fn of_open(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Vec<KeyMoment> {
     let moments = while_failing(cluster, diagnosis, incident);
     if moments.len() < 2 { Vec::new() } else { moments }
 }
@@ -106,7 +106,7 @@ pub(crate) fn of_past(
 }
 
 /// Whether a moment can be the first sign of a fault. A restart replaces the last exit, the log and the conditions of a pod.
-pub(crate) fn can_be_first(cluster: &Cluster, id: &ObjectRef, moment: &Moment) -> bool {
+pub fn can_be_first(cluster: &Cluster, id: &ObjectRef, moment: &Moment) -> bool {
     match moment.what {
         _ if moment.grade == Grade::Normal => false,
         MomentKind::Changed(_) => false,

@@ -19,12 +19,12 @@ pub(crate) fn is_of_platform(cluster: &Cluster, id: &ObjectRef) -> bool {
 }
 
 /// Follows a headline.
-pub(crate) fn hidden_count(n: usize) -> Phrase {
+pub fn hidden_count(n: usize) -> Phrase {
     phrase!("{n} ‹incident in another namespace is|incidents in other namespaces are› hidden", "已隐藏其他命名空间的 {n} 起故障", n = n)
 }
 
 /// The headline if all incidents are hidden. It is no all-clear: beside an incident, the other doubts are not examined.
-pub(crate) fn none_in(namespace: &str, hidden: usize) -> Phrase {
+pub fn none_in(namespace: &str, hidden: usize) -> Phrase {
     phrase!(
         "No incident found in {namespace}; {count}",
         "{namespace} 中没有发现故障；{count}",
@@ -41,7 +41,8 @@ impl Finding {
 }
 
 impl Diagnosis {
-    pub(crate) fn concerns(&self, incident: &Incident, namespace: &str) -> bool {
+    #[doc(hidden)]
+    pub fn concerns(&self, incident: &Incident, namespace: &str) -> bool {
         let mut members = incident.findings().filter_map(|at| self.findings.get(at));
         members.any(|member| member.concerns(namespace)) || incident.affected.iter().any(|id| id.home() == Some(namespace))
     }

@@ -35,17 +35,17 @@ const MAX_NAMESPACES: usize = 10_000;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Search {
     /// The namespaces among which the user picks the failing application. One, if the text shows which it is.
-    pub(crate) choices: Vec<String>,
+    pub choices: Vec<String>,
     /// The namespaces that run an application, or that the user has picked.
-    pub(crate) applications: BTreeSet<String>,
-    pub(crate) by_namespace: BTreeMap<String, Survey>,
+    pub applications: BTreeSet<String>,
+    pub by_namespace: BTreeMap<String, Survey>,
     /// The list of all pods, if the text shows no application.
-    pub(crate) pods: Option<Step>,
+    pub pods: Option<Step>,
     /// The nodes, and the log of the ingress controller.
-    pub(crate) surroundings: Vec<Step>,
+    pub surroundings: Vec<Step>,
     /// Whether the text has pods, but no log that would show whether they work.
-    pub(crate) lacks_logs: bool,
-    pub(crate) pod_count: PodCount,
+    pub lacks_logs: bool,
+    pub pod_count: PodCount,
     /// The pods that kubectl did not find, each with the list that shows its replacement, unless that has followed.
     gone_pods: BTreeMap<String, Option<Step>>,
     /// The namespaces whose logs the user may not read.
@@ -61,7 +61,7 @@ pub struct Search {
 
 /// The outputs of one namespace that the text lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Survey {
+pub struct Survey {
     pub pods: Option<Step>,
     /// About a pod that is not ready, but too young for an incident.
     pub unready: Vec<Step>,
@@ -76,7 +76,7 @@ pub(crate) struct Survey {
 }
 
 impl Search {
-    pub(crate) fn new(cluster: &Cluster, diagnosis: &Diagnosis) -> Self {
+    pub fn new(cluster: &Cluster, diagnosis: &Diagnosis) -> Self {
         let provenance = &cluster.provenance;
         let mut search = Self {
             lacks_logs: !cluster.pods.is_empty() && cluster.log_texts.is_empty() && provenance.remarks.sender_requests.is_none(),
@@ -150,12 +150,12 @@ impl Search {
     }
 
     /// After the logs of a namespace, one list of its objects replaces several commands for single ones.
-    pub(crate) fn in_place_of(&self, step: &Step) -> Option<&Step> {
+    pub fn in_place_of(&self, step: &Step) -> Option<&Step> {
         self.covering(&step.as_typed()).filter(|survey| survey.logs.is_none())?.objects.as_ref()
     }
 
     /// Whether a step is about a namespace that the user has filtered out.
-    pub(crate) fn is_filtered_out(&self, step: &Step) -> bool {
+    pub fn is_filtered_out(&self, step: &Step) -> bool {
         self.filter.as_deref().zip(step.as_typed().option("namespace")).is_some_and(|(own, other)| own != other)
     }
 
@@ -180,24 +180,24 @@ impl Search {
     }
 
     /// Whether a finding shows no fault of an application, only that the user is looking for one.
-    pub(crate) fn begins_with(&self, finding: &Finding) -> bool {
+    pub fn begins_with(&self, finding: &Finding) -> bool {
         finding.reported().is_some() || finding.evidence.iter().all(|line| self.failed_reads.contains(&line.span))
     }
 
     /// The list to ask for, if the pod of a finding has been replaced.
-    pub(crate) fn replacement_of(&self, finding: &Finding) -> Option<&Step> {
+    pub fn replacement_of(&self, finding: &Finding) -> Option<&Step> {
         self.gone_pods.get(&finding.subject.name)?.as_ref()
     }
 
     /// Whether a command describes a pod again, and this time with its events.
-    pub(crate) fn adds_events(&self, command: &str) -> bool {
+    pub fn adds_events(&self, command: &str) -> bool {
         let line = CommandLine::parse(command);
         let is_wanted = |name: &String| self.without_events.contains(&ObjectRef::pod(line.option("namespace"), name));
         line.verb == "describe" && line.operands.last().is_some_and(is_wanted)
     }
 
     /// Whether a command would fail, or print nothing new.
-    pub(crate) fn is_futile(&self, command: &str) -> bool {
+    pub fn is_futile(&self, command: &str) -> bool {
         let line = CommandLine::parse(command);
         if line.operands.iter().any(|name| self.gone_pods.contains_key(name))
             || self.covering(&line).is_some_and(|survey| survey.is_complete)
@@ -241,7 +241,7 @@ impl Survey {
 }
 
 /// Whether a step only looks for the name of a finding's object, which the user usually knows.
-pub(crate) fn only_finds_name(finding: &Finding, step: &Step) -> bool {
+pub fn only_finds_name(finding: &Finding, step: &Step) -> bool {
     step.purpose == find_name(&finding.subject).purpose.phrase()
 }
 

@@ -3,7 +3,7 @@
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
 use porthole_catalogue::entries::entry;
-pub(crate) use porthole_catalogue::schema::Site;
+pub use porthole_catalogue::schema::Site;
 use porthole_catalogue::schema::Tag;
 use porthole_catalogue::target::Target;
 use porthole_catalogue::{Circumstances, find};
@@ -19,7 +19,7 @@ use crate::model::query::pods::pod_reason;
 
 /// The two ends of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Whereabouts {
+pub struct Whereabouts {
     /// The part that fails or reports the error.
     pub at: Site,
     /// The part that it cannot reach or use.
@@ -28,11 +28,11 @@ pub(crate) struct Whereabouts {
 
 impl Whereabouts {
     /// The sites of a kubelet that has stopped reporting to the API server.
-    pub(crate) const HEARTBEAT: Self = Self { at: Site::Kubelet, target: Some(Site::ApiServer) };
+    pub const HEARTBEAT: Self = Self { at: Site::Kubelet, target: Some(Site::ApiServer) };
 }
 
 /// The line that shows that the kubelet of a node is stopped or keeps exiting.
-pub(crate) fn stopped_kubelet(cluster: &Cluster, node: &ObjectRef) -> Option<Span> {
+pub fn stopped_kubelet(cluster: &Cluster, node: &ObjectRef) -> Option<Span> {
     units_down(cluster).find(|(unit, ..)| duty(&unit.name) == Some(Duty::Kubelet) && node_of(cluster, unit) == *node).map(|(.., line)| line)
 }
 
@@ -43,7 +43,7 @@ fn quotes_stopped_kubelet(cluster: &Cluster, finding: &Finding) -> bool {
 }
 
 /// Where a finding happens; `None` rather than a guess.
-pub(crate) fn whereabouts(cluster: &Cluster, finding: &Finding) -> Option<Whereabouts> {
+pub fn whereabouts(cluster: &Cluster, finding: &Finding) -> Option<Whereabouts> {
     let declared_ends = declared(&finding.rule);
     if declared_ends.is_none_or(|(_, target)| target.is_none()) && quotes_stopped_kubelet(cluster, finding) {
         return Some(Whereabouts::HEARTBEAT);
@@ -80,7 +80,7 @@ fn of_sandbox(cluster: &Cluster, finding: &Finding) -> Option<(Site, Option<Site
 }
 
 /// The part of a cluster that an object belongs to.
-pub(crate) fn of_object(cluster: &Cluster, id: &ObjectRef) -> Option<Site> {
+pub fn of_object(cluster: &Cluster, id: &ObjectRef) -> Option<Site> {
     Some(match id.kind {
         Kind::Pod => cluster.pods.get(id).and_then(|pod| pod.component.as_ref()).map_or(Site::Pod, |it| of_role(it.role)),
         Kind::Deployment

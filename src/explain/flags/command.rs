@@ -4,7 +4,7 @@ use porthole_base::span::{Seen, Span};
 
 /// A flag in a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Given<'a> {
+pub(crate) struct Given<'a> {
     /// Without dashes.
     pub name: &'a str,
     /// Empty if there is none.
@@ -15,14 +15,14 @@ pub struct Given<'a> {
 
 /// The flags of a command, in order.
 #[derive(Clone, Debug, Default)]
-pub struct Command<'a> {
+pub(crate) struct Command<'a> {
     /// In order of the command.
     pub given: Vec<Given<'a>>,
 }
 
 impl<'a> Command<'a> {
     /// Reads `--flag=value`, `--flag value` and `--flag`. `is_switch` says which flags never take the next word as their value.
-    pub fn read(entries: &'a [Seen<String>], is_switch: impl Fn(&str) -> bool) -> Self {
+    pub(crate) fn read(entries: &'a [Seen<String>], is_switch: impl Fn(&str) -> bool) -> Self {
         let mut given: Vec<Given<'a>> = Vec::new();
         let mut open = false;
         for (word, span) in entries.iter().flat_map(words) {
@@ -42,22 +42,22 @@ impl<'a> Command<'a> {
     }
 
     /// The value of a flag, the last one if there are several; empty for a flag without a value.
-    pub fn get(&self, name: &str) -> Option<&'a str> {
+    pub(crate) fn get(&self, name: &str) -> Option<&'a str> {
         self.given.iter().rev().find(|it| it.name == name).map(|it| it.value)
     }
 
     /// Whether a flag is given.
-    pub fn has_flag(&self, name: &str) -> bool {
+    pub(crate) fn has_flag(&self, name: &str) -> bool {
         self.get(name).is_some()
     }
 
     /// Whether any of these flags is given.
-    pub fn has_any(&self, names: &[&str]) -> bool {
+    pub(crate) fn has_any(&self, names: &[&str]) -> bool {
         names.iter().any(|name| self.has_flag(name))
     }
 
     /// A flag's value as a number.
-    pub fn number(&self, name: &str) -> Option<u64> {
+    pub(crate) fn number(&self, name: &str) -> Option<u64> {
         self.get(name)?.parse().ok()
     }
 }

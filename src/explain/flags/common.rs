@@ -5,7 +5,7 @@ use porthole_base::text;
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;
 
-pub fn feature_gates(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn feature_gates(value: &str, _: &Command<'_>) -> Option<Opinion> {
     value.contains("AllAlpha=true").then_some(())?;
     Opinion::notable(text!(
         "`AllAlpha=true` enables every alpha feature. These are unstable and may not work together.",
@@ -13,7 +13,7 @@ pub fn feature_gates(value: &str, _: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn verbosity(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn verbosity(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let level: u32 = value.parse().ok()?;
     (level >= 6).then_some(())?;
     Opinion::notable(text!(
@@ -22,7 +22,7 @@ pub fn verbosity(value: &str, _: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn bind_address(value: &str, command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn bind_address(value: &str, command: &Command<'_>) -> Option<Opinion> {
     (matches!(value, "127.0.0.1" | "::1") && command.has_flag("kubeconfig")).then_some(())?;
     Opinion::good(text!(
         "Reachable only from the same node, which is the kubeadm default. Prometheus on another node cannot scrape the metrics.",

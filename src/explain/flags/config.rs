@@ -10,12 +10,12 @@ use crate::explain::flags::{find, in_file, noted, risks_first};
 use crate::model::cluster::{Cluster, Other};
 
 /// Explains the known fields that the cluster's `ConfigMaps` set for a component; risks first.
-pub fn explain_config(component: &str, cluster: &Cluster) -> Vec<FlagNote> {
+pub(crate) fn explain_config(component: &str, cluster: &Cluster) -> Vec<FlagNote> {
     cluster.others.values().find(|it| configured_component(it) == Some(component)).map(explain_map).unwrap_or_default()
 }
 
 /// The component whose configuration an object holds. Before Kubernetes 1.24 the name `kubelet-config` ended in the release.
-pub fn configured_component(it: &Other) -> Option<&'static str> {
+pub(crate) fn configured_component(it: &Other) -> Option<&'static str> {
     let mine = it.id.kind == Kind::ConfigMap && it.id.namespace.as_deref() == Some("kube-system");
     match it.id.name.as_str() {
         _ if !mine => None,
@@ -26,7 +26,7 @@ pub fn configured_component(it: &Other) -> Option<&'static str> {
 }
 
 /// Explains the known fields of such a ConfigMap; risks first.
-pub fn explain_map(it: &Other) -> Vec<FlagNote> {
+pub(crate) fn explain_map(it: &Other) -> Vec<FlagNote> {
     let Some(component) = configured_component(it) else { return Vec::new() };
     let key = if component == "kubelet" { "data.kubelet" } else { "data.config.conf" };
     let Some(file) = it.fields.get(key) else { return Vec::new() };

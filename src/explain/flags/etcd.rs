@@ -17,7 +17,7 @@ fn is_local(url: &str) -> bool {
 }
 
 // Source: etcd.io/docs/v3.5/faq, "What is failure tolerance?".
-pub fn initial_cluster(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn initial_cluster(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let members = u32::try_from(urls(value).count()).ok()?;
     match members {
         0 => None,
@@ -39,7 +39,7 @@ pub fn initial_cluster(value: &str, _: &Command<'_>) -> Option<Opinion> {
     }
 }
 
-pub fn listen(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn listen(value: &str, _: &Command<'_>) -> Option<Opinion> {
     if urls(value).any(|url| url.starts_with("http://") && !is_local(url)) {
         return Opinion::bad(text!(
             "Exposed to the network without encryption. Unless etcd authentication is enabled, anyone who can connect can read and \
@@ -54,7 +54,7 @@ pub fn listen(value: &str, _: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn listen_metrics(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn listen_metrics(value: &str, _: &Command<'_>) -> Option<Opinion> {
     if urls(value).all(is_local) {
         return Opinion::good(text!("Reachable only from the same node.", "只能从本节点访问。"));
     }
@@ -65,7 +65,7 @@ pub fn listen_metrics(value: &str, _: &Command<'_>) -> Option<Opinion> {
 }
 
 // Source: etcd.io/docs/v3.5/faq, "System requirements".
-pub fn quota(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn quota(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let bytes: u64 = value.parse().ok()?;
     if bytes > 8 * GIB {
         return Opinion::notable(text!("Exceeds etcd's recommended maximum of 8 GiB.", "超过了 etcd 建议的上限 8 GiB。"));
@@ -76,7 +76,7 @@ pub fn quota(value: &str, _: &Command<'_>) -> Option<Opinion> {
 }
 
 // Source: etcd.io/docs/v3.5/tuning, with the heartbeat interval in place of the round-trip time.
-pub fn election(value: &str, command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn election(value: &str, command: &Command<'_>) -> Option<Opinion> {
     let election: u64 = value.parse().ok()?;
     let heartbeat = command.number("heartbeat-interval").unwrap_or(100);
     (election < heartbeat.saturating_mul(10)).then_some(())?;

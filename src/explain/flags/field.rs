@@ -15,7 +15,7 @@ struct IrregularField {
 static IRREGULAR_FIELDS: &[IrregularField] = include!(concat!(env!("OUT_DIR"), "/fields.rs"));
 
 /// The flag of a field, and the field's own default if it has one; `None` for a component without a configuration file.
-pub fn flag_of<'a>(component: &str, field: &str, flags: impl Iterator<Item = &'a str>) -> Option<(&'a str, Option<&'static str>)> {
+pub(crate) fn flag_of<'a>(component: &str, field: &str, flags: impl Iterator<Item = &'a str>) -> Option<(&'a str, Option<&'static str>)> {
     if !matches!(component, "kubelet" | "kube-proxy") || field.contains('-') {
         return None;
     }

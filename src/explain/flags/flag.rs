@@ -10,39 +10,39 @@ use crate::explain::flags::command::Command;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Opinion {
     /// Good, bad or in between.
-    pub verdict: Verdict,
+    pub(crate) verdict: Verdict,
     /// The reason.
-    pub remark: Option<Phrase>,
+    pub(crate) remark: Option<Phrase>,
 }
 
 /// Judges a value in the context of its command; `None` if there is nothing to say.
-pub type Judge = fn(value: &str, command: &Command<'_>) -> Option<Opinion>;
+pub(crate) type Judge = fn(value: &str, command: &Command<'_>) -> Option<Opinion>;
 
 /// Judges the absence of a flag; `None` if that is fine.
-pub type JudgeAbsence = fn(command: &Command<'_>) -> Option<Opinion>;
+pub(crate) type JudgeAbsence = fn(command: &Command<'_>) -> Option<Opinion>;
 
 /// A flag of a component.
 #[derive(Clone, Copy, Debug)]
 pub struct Flag {
     /// Without dashes.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// What it sets.
-    pub meaning: Text,
+    pub(crate) meaning: Text,
     /// The default, if it is the same in all current releases.
-    pub default: Option<&'static str>,
+    pub(crate) default: Option<&'static str>,
     /// The first release of its component that does not have it, if it was removed.
-    pub removed: Option<&'static str>,
+    pub(crate) removed: Option<&'static str>,
     /// Whether it is boolean: `--profiling` means `--profiling=true`.
-    pub switch: bool,
+    pub(crate) switch: bool,
     /// Judges a value.
-    pub judge: Option<Judge>,
+    pub(crate) judge: Option<Judge>,
     /// Judges its absence.
-    pub absence: Option<JudgeAbsence>,
+    pub(crate) absence: Option<JudgeAbsence>,
 }
 
 impl Flag {
     /// What it sets and, if it was removed, since when.
-    pub fn explained(&self) -> Phrase {
+    pub(crate) fn explained(&self) -> Phrase {
         let means = self.meaning.phrase();
         let Some(release) = self.removed else { return means };
         let gone = phrase!("{release} and later do not start with this flag.", "{release} 起，带有该参数时无法启动。", release = release);
@@ -61,7 +61,7 @@ impl Opinion {
     }
 
     /// Worth knowing.
-    pub fn notable(remark: impl Into<Phrase>) -> Option<Self> {
+    pub(crate) fn notable(remark: impl Into<Phrase>) -> Option<Self> {
         Self::some(Verdict::Notable, remark)
     }
 

@@ -23,7 +23,7 @@ fn is_loopback(host: &str) -> bool {
     host.starts_with("127.") || matches!(host, "localhost" | "::1")
 }
 
-pub fn etcd_servers(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn etcd_servers(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let servers: Vec<&str> = items(value).collect();
     if servers.iter().any(|url| url.starts_with("http://") && !is_loopback(host(url))) {
         return Opinion::bad(text!(
@@ -49,7 +49,7 @@ pub fn etcd_servers(value: &str, _: &Command<'_>) -> Option<Opinion> {
     }
 }
 
-pub fn authorization_mode(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn authorization_mode(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let has = |mode: &str| items(value).any(|it| it == mode);
     if has("AlwaysAllow") {
         return Opinion::bad(text!("`AlwaysAllow` permits every request.", "`AlwaysAllow`：任何用户都可以做任何事。"));
@@ -68,7 +68,7 @@ pub fn authorization_mode(value: &str, _: &Command<'_>) -> Option<Opinion> {
 }
 
 // Source: kubernetes.io/docs/reference/access-authn-authz/admission-controllers, "NodeRestriction".
-pub fn enable_admission_plugins(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn enable_admission_plugins(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let has = |plugin: &str| items(value).any(|it| it == plugin);
     if has("AlwaysAdmit") {
         return Opinion::notable(text!("`AlwaysAdmit` has no effect and is deprecated.", "`AlwaysAdmit` 不做任何检查，已弃用。"));
@@ -92,7 +92,7 @@ pub fn enable_admission_plugins(value: &str, _: &Command<'_>) -> Option<Opinion>
     ))
 }
 
-pub fn disable_admission_plugins(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn disable_admission_plugins(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let guards = ["ServiceAccount", "PodSecurity", "NamespaceLifecycle", "NodeRestriction", "ResourceQuota", "LimitRanger"];
     let off: Vec<&str> = items(value).filter(|it| guards.contains(it)).collect();
     (!off.is_empty()).then_some(())?;
@@ -100,7 +100,7 @@ pub fn disable_admission_plugins(value: &str, _: &Command<'_>) -> Option<Opinion
 }
 
 // Source: kubernetes.io/docs/tasks/debug/debug-cluster/audit.
-pub fn audit_log_path(value: &str, command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn audit_log_path(value: &str, command: &Command<'_>) -> Option<Opinion> {
     if !command.has_flag("audit-policy-file") {
         return Opinion::bad(text!(
             "Without `--audit-policy-file`, nothing is audited and this file stays empty.",
@@ -122,7 +122,7 @@ pub fn audit_log_path(value: &str, command: &Command<'_>) -> Option<Opinion> {
     Opinion::good(text!("An audit policy is also set, so requests are audited.", "同时设置了审计策略，请求会被审计。"))
 }
 
-pub fn audit_policy_file(_: &str, command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn audit_policy_file(_: &str, command: &Command<'_>) -> Option<Opinion> {
     if command.has_any(&["audit-log-path", "audit-webhook-config-file"]) {
         return Opinion::good(text!("Requests are audited according to this policy.", "请求会按该策略进行审计。"));
     }
@@ -132,7 +132,7 @@ pub fn audit_policy_file(_: &str, command: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn max_requests(value: &str, command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn max_requests(value: &str, command: &Command<'_>) -> Option<Opinion> {
     let reads: u64 = value.parse().ok()?;
     if reads == 0 {
         return Opinion::notable(text!("0 means no limit.", "0 表示不设上限。"));
@@ -146,7 +146,7 @@ pub fn max_requests(value: &str, command: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn max_mutating(value: &str, command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn max_mutating(value: &str, command: &Command<'_>) -> Option<Opinion> {
     let writes: u64 = value.parse().ok()?;
     let reads = command.number("max-requests-inflight").unwrap_or(400);
     if writes > reads && reads > 0 {
@@ -165,7 +165,7 @@ pub fn max_mutating(value: &str, command: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn toleration(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn toleration(value: &str, _: &Command<'_>) -> Option<Opinion> {
     let secs: u64 = value.parse().ok()?;
     if secs == 300 {
         return Opinion::plain(text!(
@@ -187,7 +187,7 @@ pub fn toleration(value: &str, _: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn encryption_provider_config_missing(command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn encryption_provider_config_missing(command: &Command<'_>) -> Option<Opinion> {
     // A command without `--etcd-servers` is truncated, so other flags may be cut off too.
     command.has_flag("etcd-servers").then_some(())?;
     Opinion::notable(text!(
@@ -197,12 +197,12 @@ pub fn encryption_provider_config_missing(command: &Command<'_>) -> Option<Opini
     ))
 }
 
-pub fn audit_policy_file_missing(command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn audit_policy_file_missing(command: &Command<'_>) -> Option<Opinion> {
     command.has_any(&["audit-log-path", "audit-webhook-config-file"]).then_some(())?;
     Opinion::bad(text!("Not set: without a policy nothing is audited.", "未设置：没有审计策略就不会审计任何请求。"))
 }
 
-pub fn runtime_config(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn runtime_config(value: &str, _: &Command<'_>) -> Option<Opinion> {
     (value.contains("api/all=true") || value.contains("api/alpha=true")).then_some(())?;
     Opinion::notable(text!(
         "Alpha APIs are enabled. They can change or be removed in any release.",
@@ -210,7 +210,7 @@ pub fn runtime_config(value: &str, _: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn authorization_mode_missing(command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn authorization_mode_missing(command: &Command<'_>) -> Option<Opinion> {
     (command.has_flag("etcd-servers") && !command.has_flag("authorization-config")).then_some(())?;
     Opinion::bad(text!(
         "Not set: the default is `AlwaysAllow`, which permits every request.",

@@ -6,7 +6,7 @@ use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;
 
 /// Warns about the main thresholds that are disabled because others are set.
-pub fn eviction_hard(value: &str, command: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn eviction_hard(value: &str, command: &Command<'_>) -> Option<Opinion> {
     // A flag has all signals in its value; in the configuration file each is a field of its own.
     let has = |signal: &&str| value.contains(signal) || command.has_flag(&format!("evictionHard.{signal}"));
     let off: Vec<&str> = ["memory.available", "nodefs.available"].into_iter().filter(|it| !has(it)).collect();
@@ -18,7 +18,7 @@ pub fn eviction_hard(value: &str, command: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-pub fn max_pods(value: &str, _: &Command<'_>) -> Option<Opinion> {
+pub(crate) fn max_pods(value: &str, _: &Command<'_>) -> Option<Opinion> {
     (value.parse::<u32>().ok()? > 110).then_some(())?;
     Opinion::notable(text!(
         "More than the 110 that Kubernetes is tested with. The node's Pod range must have enough addresses: a /24 has 254.",

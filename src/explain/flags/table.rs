@@ -15,19 +15,19 @@ pub struct Table {
     /// Names, defaults and meanings.
     pub text: &'static str,
     /// Judges of values, by flag.
-    pub judges: &'static [(&'static str, Judge)],
+    pub(crate) judges: &'static [(&'static str, Judge)],
     /// Judges of absence, by flag.
-    pub absences: &'static [(&'static str, JudgeAbsence)],
+    pub(crate) absences: &'static [(&'static str, JudgeAbsence)],
 }
 
 impl Table {
     /// Every flag, in order.
-    pub fn flags(self) -> impl Iterator<Item = Flag> {
+    pub(crate) fn flags(self) -> impl Iterator<Item = Flag> {
         self.text.split_terminator(END).map(move |line| self.read(line))
     }
 
     /// The flag of that name.
-    pub fn find(self, name: &str) -> Option<Flag> {
+    pub(crate) fn find(self, name: &str) -> Option<Flag> {
         let named = |line: &&str| line.strip_prefix(name).is_some_and(|rest| rest.starts_with(MARK));
         self.text.split_terminator(END).find(named).map(|line| self.read(line))
     }

@@ -55,7 +55,7 @@ fn named(pod: &Pod) -> Vec<(Kind, String, When)> {
 }
 
 /// Extracts the missing object from a kubelet error, and the key if only that is missing.
-pub(crate) fn missing(text: &str) -> Option<(Kind, &str, Option<&str>)> {
+pub fn missing(text: &str) -> Option<(Kind, &str, Option<&str>)> {
     if let Some((key, of)) = text.split_once("couldn't find key ").and_then(|(_, rest)| rest.split_once(" in ")) {
         let (kind, path) = of.split_once(' ')?;
         let name = path.split([' ', ',', '"']).next()?;
@@ -68,7 +68,7 @@ pub(crate) fn missing(text: &str) -> Option<(Kind, &str, Option<&str>)> {
 }
 
 /// The "Needs to start" and "Needed by" groups, if not empty. `failed` is the stage at which startup fails, with its error message.
-pub fn groups(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, failed: Option<(Stage, &str)>) -> Vec<Group> {
+pub(crate) fn groups(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, failed: Option<(Stage, &str)>) -> Vec<Group> {
     let (stage, message) = failed.map_or((None, ""), |(stage, message)| (Some(stage), message));
     let gone = missing(message);
     let mut parts = pod.map(named).unwrap_or_default();

@@ -25,7 +25,7 @@ use crate::model::query::workload::{replica_set, workload_name};
 const MAX_ITEMS: usize = 12;
 
 /// The node of a stuck pod, if several workloads are stuck on it and it is not known to be ready. Such a node is probably lost.
-pub fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
+pub(crate) fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
     let node = cluster.pods.get(id).filter(|pod| is_stuck(pod))?.node.as_ref()?;
     let together: BTreeSet<_> = cluster.pods_on(&node.value).filter(|pod| is_stuck(pod)).map(workload_name).collect();
     let answers = cluster.nodes.get(&node.value).is_some_and(|it| it.is_ready() == Some(true));
@@ -52,7 +52,7 @@ fn status_of(node: &Node) -> &str {
 }
 
 /// A node with its pods. Of the incident's `pods`, the stuck ones without a known node are assumed to be on this one.
-pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Vec<&Pod>) -> Group {
+pub(crate) fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Vec<&Pod>) -> Group {
     let id = ObjectRef::node(name);
     let node = cluster.nodes.get(name);
     let mut item = Item::of(node.map_or(State::NotShown, state), &id);
@@ -89,7 +89,7 @@ pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Ve
 }
 
 /// A group for pods that are stuck together on an unknown node; `None` if there are fewer than three.
-pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
+pub(crate) fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
     let pods: Vec<&Pod> =
         finding.objects().filter_map(|id| cluster.pods.get(id)).filter(|pod| is_stuck(pod) && pod.node.is_none()).collect();
     if pods.len() < 3 {

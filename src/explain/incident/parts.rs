@@ -13,7 +13,7 @@ use crate::model::object_ref::ObjectRef;
 const MAX_ITEMS: usize = 8;
 
 /// One item for each finding, named after its subject, and one for each further object of the same kind.
-pub fn group(cluster: &Cluster, findings: &[&Finding]) -> Option<Group> {
+pub(crate) fn group(cluster: &Cluster, findings: &[&Finding]) -> Option<Group> {
     let item = |finding: &&Finding| {
         let state = if finding.severity == Severity::Critical { State::Failed } else { State::Look };
         let mut item = Item::new(state, finding.title.clone());

@@ -30,7 +30,7 @@ pub enum Stage {
 }
 
 /// The stage at which a finding says that one of its pods fails.
-pub(crate) fn failed_stage(finding: &Finding, pod: &ObjectRef) -> Option<Stage> {
+pub fn failed_stage(finding: &Finding, pod: &ObjectRef) -> Option<Stage> {
     let is_alike = finding.subject.workload() == pod.workload() && finding.objects().any(|id| id == pod);
     Some(match finding.essentials().filter(|_| is_alike)?.failed_step? {
         StartStep::Schedule => Stage::Scheduled,

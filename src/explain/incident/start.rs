@@ -134,7 +134,7 @@ const ERROR_FRAGMENTS: &[(&str, Stage)] = &[
 ];
 
 /// The stage that a statement about a pod refers to, and whether it reports a failure.
-pub(crate) fn stage_of(it: &Statement<'_>) -> Option<(Stage, bool)> {
+pub fn stage_of(it: &Statement<'_>) -> Option<(Stage, bool)> {
     let reason = it.reason.unwrap_or_default();
     if Probe::that_failed(it.text).is_some_and(|probe| probe != Probe::Readiness) {
         return Some((Stage::StaysUp, true));
@@ -201,7 +201,7 @@ fn could_not_start(container: &Container) -> bool {
 }
 
 /// The groups for a pod: startup stages, dependencies, dependents and other affected pods. Empty if no stage needs attention.
-pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
+pub(crate) fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
     let (pod, statements) = sources(cluster, id);
     let mut items = Vec::new();
     let mut failed = None;
@@ -240,7 +240,7 @@ pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group
 }
 
 /// A pod if it has a state of its own, and the statements about it.
-pub(crate) fn sources<'a>(cluster: &'a Cluster, id: &ObjectRef) -> (Option<&'a Pod>, Vec<Statement<'a>>) {
+pub fn sources<'a>(cluster: &'a Cluster, id: &ObjectRef) -> (Option<&'a Pod>, Vec<Statement<'a>>) {
     let mut statements = statements_about(cluster, id);
     // Newest first. For equal ages, later in the text comes first.
     statements.order_by_key(|it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
@@ -252,7 +252,7 @@ pub(crate) fn sources<'a>(cluster: &'a Cluster, id: &ObjectRef) -> (Option<&'a P
 
 /// The stages of a pod with their states. `pod` is `None` if only events are known. `statements` must be sorted newest first.
 /// The `diagnosed` stage is the one that fails, even if the pod's STATUS suggests another.
-pub(crate) fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option<Stage>) -> Vec<(Stage, Text, Text, State)> {
+pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option<Stage>) -> Vec<(Stage, Text, Text, State)> {
     let error = statements.iter().find(|it| stage_of(it).is_some_and(|(_, fails)| fails));
     // A readiness probe also fails after each kill, so its error is often the newest.
     let is_killed = |pod: &Pod| pod_status(pod) == "Running" && statements.iter().any(|it| stage_of(it) == Some((Stage::StaysUp, true)));

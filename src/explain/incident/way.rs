@@ -19,7 +19,7 @@ use crate::model::query::storage::{claims_of, event_driver, pending_event, stora
 use crate::model::topology::Presence;
 
 /// The chain for a finding, if its subject has one.
-pub fn group(cluster: &Cluster, root: &Finding) -> Option<Group> {
+pub(crate) fn group(cluster: &Cluster, root: &Finding) -> Option<Group> {
     let id = &root.subject;
     let items = match id.kind {
         Kind::Cluster => to_server(cluster),

@@ -15,7 +15,7 @@ use crate::model::object_ref::ObjectRef;
 const MAX_PODS: usize = 100;
 
 /// Sets the heading and the first sentence. The findings about the object must have been added.
-pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef) {
+pub(crate) fn absent(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     draft.inspection().is_down = true;
     let references: Vec<_> = cluster.graph.references().iter().filter(|it| it.wanted == *id).collect();

@@ -14,7 +14,7 @@ use crate::model::query::pods::{pod_line, pods_of};
 use crate::model::scope::Reach;
 
 /// Explains kubectl. That it printed anything proves that an API server answered.
-pub fn kubectl(draft: &mut Draft<'_>) {
+pub(crate) fn kubectl(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
     draft.article("kubectl");
     draft.title(Phrase::untranslated("kubectl"), phrase!("command-line client", "命令行客户端"));
@@ -62,7 +62,7 @@ fn why_it_works(cluster: &Cluster) -> Option<Phrase> {
 }
 
 /// Explains the address in `kubectl cluster-info`.
-pub fn endpoint(draft: &mut Draft<'_>) {
+pub(crate) fn endpoint(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
     draft.article("load-balancer-endpoint");
     let title = phrase!("API endpoint", "API 入口地址");
@@ -147,7 +147,7 @@ fn what_it_is(draft: &mut Draft<'_>, cluster: &Cluster, endpoint: &Endpoint) {
 }
 
 /// Lists what was pasted, what was not, and the commands that would show it.
-pub fn not_shown(draft: &mut Draft<'_>) {
+pub(crate) fn not_shown(draft: &mut Draft<'_>) {
     let report = draft.report();
     draft.article("namespace-scope");
     draft.title(phrase!("Not in this text", "未粘贴的内容"), phrase!("may exist, but not listed", "可能存在，但未列出"));

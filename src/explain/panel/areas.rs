@@ -21,7 +21,7 @@ const MAX_OBJECTS: usize = 100;
 const NOT_SHOWN: Text = text!("state not shown", "状态未显示");
 
 /// The control plane.
-pub fn control_plane(draft: &mut Draft<'_>) {
+pub(crate) fn control_plane(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
     let pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.role.is_control_plane())).collect();
     draft.title(text!("Control plane", "控制平面"), count(cluster, &pods));
@@ -38,7 +38,7 @@ pub fn control_plane(draft: &mut Draft<'_>) {
 }
 
 /// The add-ons that serve the whole cluster.
-pub fn services(draft: &mut Draft<'_>) {
+pub(crate) fn services(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
     let pods: Vec<&Pod> =
         cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| !it.role.is_control_plane())).collect();
@@ -48,7 +48,7 @@ pub fn services(draft: &mut Draft<'_>) {
 }
 
 /// All nodes.
-pub fn nodes(draft: &mut Draft<'_>) {
+pub(crate) fn nodes(draft: &mut Draft<'_>) {
     let nodes: Vec<&Node> = draft.cluster().nodes.values().collect();
     let ready = nodes.iter().filter(|it| it.is_ready() == Some(true)).count();
     let subtitle = if nodes.iter().any(|it| it.is_ready().is_some()) {
@@ -66,7 +66,7 @@ pub fn nodes(draft: &mut Draft<'_>) {
 }
 
 /// All namespaces, and the objects that name none.
-pub fn namespaces(draft: &mut Draft<'_>) {
+pub(crate) fn namespaces(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
     let mut all: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
     for pod in cluster.pods.values() {
@@ -85,7 +85,7 @@ pub fn namespaces(draft: &mut Draft<'_>) {
 }
 
 /// Lists the workloads, Services and other objects of a namespace.
-pub fn add_contents(draft: &mut Draft<'_>, namespace: Option<&str>) {
+pub(crate) fn add_contents(draft: &mut Draft<'_>, namespace: Option<&str>) {
     let cluster = draft.cluster();
     let mut by_workload: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
     for pod in cluster.pods_in(namespace) {

@@ -13,7 +13,7 @@ use crate::model::part::PartId;
 const MAX_PROOFS: usize = 4;
 
 /// `name` is that of the arrow's group.
-pub fn arrow(draft: &mut Draft<'_>, part: &PartId, name: &str) {
+pub(crate) fn arrow(draft: &mut Draft<'_>, part: &PartId, name: &str) {
     let is_own = |it: &&Reference| name.ends_with(&it.wanted.name) && PartId::arrow(&it.from, &it.wanted) == *part;
     let references: Vec<&Reference> = draft.cluster().graph.references().iter().filter(is_own).take(MAX_PROOFS).collect();
     let Some(first) = references.first() else { return unknown(draft, name) };

@@ -20,7 +20,7 @@ use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::topology::{ControlPlaneNode, Presence};
 
 /// Explains a component, by product id, on a node.
-pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
+pub(crate) fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
     draft.article_of_product(product);
     let is_only_article = products::product(product).is_none() && product != "kubelet";
     if let Some(article) = article_for(product).filter(|_| node.is_empty() && (is_only_article || !draft.cluster().shows_state())) {
@@ -110,7 +110,7 @@ fn kubelet(draft: &mut Draft<'_>, node: &str) {
 }
 
 /// Why a node is ready although the API server on it is not.
-pub fn heartbeat_elsewhere(cluster: &Cluster, node: &str) -> Option<Phrase> {
+pub(crate) fn heartbeat_elsewhere(cluster: &Cluster, node: &str) -> Option<Phrase> {
     let member = cluster.topology.control_plane.iter().find(|it| it.node == node)?;
     let server = cluster.pods.get(member.api_server.pod()?)?;
     (server.is_ready() == Some(false) && cluster.nodes.get(node)?.is_ready() == Some(true)).then_some(())?;

@@ -44,7 +44,7 @@ impl Which {
 }
 
 /// An unfinished explanation.
-pub struct Draft<'a> {
+pub(crate) struct Draft<'a> {
     report: &'a Report,
     about: Vec<(ObjectRef, Which)>,
     steps: Vec<Step>,
@@ -53,7 +53,7 @@ pub struct Draft<'a> {
 
 impl<'a> Draft<'a> {
     /// An empty explanation of a part.
-    pub fn new(report: &'a Report, part: PartId) -> Self {
+    pub(crate) fn new(report: &'a Report, part: PartId) -> Self {
         let explanation = Explanation {
             part,
             title: Phrase::default(),
@@ -70,87 +70,87 @@ impl<'a> Draft<'a> {
         Self { report, about: Vec::new(), steps: Vec::new(), explanation }
     }
 
-    pub fn cluster(&self) -> &'a Cluster {
+    pub(crate) fn cluster(&self) -> &'a Cluster {
         &self.report.cluster
     }
 
-    pub fn report(&self) -> &'a Report {
+    pub(crate) fn report(&self) -> &'a Report {
         self.report
     }
 
     /// Sets the heading and the line below it.
-    pub fn title(&mut self, title: impl Into<Phrase>, subtitle: impl Into<Phrase>) {
+    pub(crate) fn title(&mut self, title: impl Into<Phrase>, subtitle: impl Into<Phrase>) {
         self.explanation.title = title.into();
         self.explanation.subtitle = subtitle.into();
     }
 
     /// Sets the heading to the name of an object, with its kind and namespace below it.
-    pub fn title_of_object(&mut self, id: &ObjectRef) {
+    pub(crate) fn title_of_object(&mut self, id: &ObjectRef) {
         let namespace = id.namespace.clone().map_or_else(Phrase::default, Phrase::untranslated);
         self.title(Phrase::untranslated(&id.name), sentences::join_with_dots([Phrase::untranslated(id.kind.name()), namespace]));
     }
 
     /// The facts so far.
-    pub fn inspection(&mut self) -> &mut Inspection {
+    pub(crate) fn inspection(&mut self) -> &mut Inspection {
         &mut self.explanation.inspection
     }
 
     /// Adds facts under a heading, unless there are none.
-    pub fn add_section(&mut self, section: FactSection) {
+    pub(crate) fn add_section(&mut self, section: FactSection) {
         if !section.fields.is_empty() || !section.items.is_empty() {
             self.explanation.inspection.sections.push(section);
         }
     }
 
     /// Sets the article by its id.
-    pub fn article(&mut self, id: &str) {
+    pub(crate) fn article(&mut self, id: &str) {
         self.explanation.article = article(id);
     }
 
     /// Sets the article by a product's id.
-    pub fn article_of_product(&mut self, product: &str) {
+    pub(crate) fn article_of_product(&mut self, product: &str) {
         self.explanation.article = article_about(product);
     }
 
     /// Adds a sentence on its state.
-    pub fn add_sentence(&mut self, sentence: impl Into<Phrase>) {
+    pub(crate) fn add_sentence(&mut self, sentence: impl Into<Phrase>) {
         self.explanation.state.push(sentence.into());
     }
 
     /// Adds a sentence on its state, if there is one.
-    pub fn add_sentence_if(&mut self, sentence: Option<Phrase>) {
+    pub(crate) fn add_sentence_if(&mut self, sentence: Option<Phrase>) {
         self.explanation.state.extend(sentence);
     }
 
     /// Adds a sentence on what would happen.
-    pub fn what_if(&mut self, sentence: Phrase) {
+    pub(crate) fn what_if(&mut self, sentence: Phrase) {
         self.explanation.what_if.push(sentence);
     }
 
     /// Adds a line of the user's text as evidence.
-    pub fn add_evidence(&mut self, span: Span, note: impl Into<Phrase>) {
+    pub(crate) fn add_evidence(&mut self, span: Span, note: impl Into<Phrase>) {
         if span != Span::default() {
             self.explanation.evidence.push(Evidence { span, note: note.into() });
         }
     }
 
     /// Adds all findings about an object.
-    pub fn add_findings(&mut self, object: &ObjectRef) {
+    pub(crate) fn add_findings(&mut self, object: &ObjectRef) {
         self.about.push((object.clone(), Which::All));
     }
 
     /// Adds the findings about an object that need attention.
-    pub fn add_serious_findings(&mut self, object: &ObjectRef) {
+    pub(crate) fn add_serious_findings(&mut self, object: &ObjectRef) {
         self.about.push((object.clone(), Which::Serious));
     }
 
     /// Adds the findings about an object whose rule's id starts with `prefix`.
-    pub fn add_findings_of_rules(&mut self, object: &ObjectRef, prefix: &'static str) {
+    pub(crate) fn add_findings_of_rules(&mut self, object: &ObjectRef, prefix: &'static str) {
         self.about.push((object.clone(), Which::Rules(prefix)));
     }
 
     /// Whether there are any findings so far.
-    pub fn has_findings(&self) -> bool {
+    pub(crate) fn has_findings(&self) -> bool {
         !self.indices().is_empty()
     }
 
@@ -163,17 +163,17 @@ impl<'a> Draft<'a> {
     }
 
     /// Adds a command, which is shown if the findings leave room for it.
-    pub fn suggest(&mut self, step: Step) {
+    pub(crate) fn suggest(&mut self, step: Step) {
         self.steps.push(step);
     }
 
     /// Adds explained flags.
-    pub fn flags(&mut self, flags: Vec<FlagNote>) {
+    pub(crate) fn flags(&mut self, flags: Vec<FlagNote>) {
         self.explanation.flags.extend(flags);
     }
 
     /// Adds the evidence and steps of the findings.
-    pub fn finish(mut self) -> Explanation {
+    pub(crate) fn finish(mut self) -> Explanation {
         fit_all(&self.report.cluster, &mut self.steps);
         let indices = self.indices();
         let findings = indices.iter().filter_map(|index| self.report.diagnosis.findings.get(*index));

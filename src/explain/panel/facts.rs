@@ -1,9 +1,9 @@
 //! Collects the facts of pods, nodes and other objects for the inspector.
 
 mod containers;
-pub mod node;
-pub mod object;
-pub mod pod;
+pub(crate) mod node;
+pub(crate) mod object;
+pub(crate) mod pod;
 mod records;
 mod relations;
 
@@ -28,7 +28,7 @@ use crate::model::query::pods::{on_lost_node, pod_status};
 const MAX_ITEMS: usize = 60;
 
 /// A list under a heading, the worst first.
-pub fn list(title: impl Into<Phrase>, items: impl IntoIterator<Item = Value>) -> FactSection {
+pub(crate) fn list(title: impl Into<Phrase>, items: impl IntoIterator<Item = Value>) -> FactSection {
     let mut items: Vec<Value> = items.into_iter().collect();
     items.order_by_key(|it| it.tone);
     let more = items.len().saturating_sub(MAX_ITEMS);
@@ -40,28 +40,28 @@ pub fn list(title: impl Into<Phrase>, items: impl IntoIterator<Item = Value>) ->
 }
 
 /// A list of pods with their states.
-pub fn pod_list<'a>(cluster: &Cluster, title: impl Into<Phrase>, pods: impl IntoIterator<Item = &'a Pod>) -> FactSection {
+pub(crate) fn pod_list<'a>(cluster: &Cluster, title: impl Into<Phrase>, pods: impl IntoIterator<Item = &'a Pod>) -> FactSection {
     list(title, pods.into_iter().map(|pod| pod_link(cluster, pod)))
 }
 
 /// A link to an object.
-pub fn link(id: &ObjectRef) -> Value {
+pub(crate) fn link(id: &ObjectRef) -> Value {
     let part = if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
     Value::plain(&id.name).with_link(part)
 }
 
 /// A link to an object, with its kind as a note.
-pub fn link_with_kind(id: &ObjectRef) -> Value {
+pub(crate) fn link_with_kind(id: &ObjectRef) -> Value {
     link(id).with_note(Phrase::untranslated(id.kind.name()))
 }
 
 /// A link to a namespace.
-pub fn namespace_link(name: &str) -> Value {
+pub(crate) fn namespace_link(name: &str) -> Value {
     Value::plain(name).with_link(PartId::Group { by: "namespace".to_owned(), name: name.to_owned() })
 }
 
 /// The name of a node with its STATUS.
-pub fn node_link(node: &Node) -> Value {
+pub(crate) fn node_link(node: &Node) -> Value {
     let status = node.status.as_ref().map_or("", |it| it.value.as_str());
     link(&node.id).with_note(Phrase::untranslated(status)).with_tone(tone(node.is_ready()))
 }

@@ -20,7 +20,7 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::list_names;
 
 /// Explains the group of objects that share the value `name` of the property `by`.
-pub fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
+pub(crate) fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
     match by {
         "jobs" => finished_jobs(draft, name),
         "missing" => missing_part(draft, name),

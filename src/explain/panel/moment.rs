@@ -18,7 +18,7 @@ use crate::model::object_ref::ObjectRef;
 const MAX_MOMENTS: usize = 8;
 
 /// Explains what happened to an object between two times, worst first. With `lasting`, includes only moments that have a duration.
-pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp), lasting: bool) {
+pub(crate) fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp), lasting: bool) {
     let cluster = draft.cluster();
     let within = |it: &Moment| from <= it.from && it.to <= to && (!lasting || it.from < it.to);
     let mut moments: Vec<Moment> = moments_of(cluster, id).into_iter().filter(within).collect();

@@ -26,7 +26,7 @@ const CONTROL_PLANE: [(Role, &str); 4] = [
 ];
 
 /// Explains a node by its name.
-pub fn node(draft: &mut Draft<'_>, name: &str) {
+pub(crate) fn node(draft: &mut Draft<'_>, name: &str) {
     let cluster = draft.cluster();
     let member = cluster.topology.control_plane.iter().find(|it| it.node == name);
     let known = cluster.nodes.get(name);

@@ -40,7 +40,7 @@ const ARTICLES: [(&str, &str); 14] = [
 ];
 
 /// Explains an object.
-pub fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
+pub(crate) fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     let found = cluster.others.get(id);
     draft.add_findings(id);

@@ -26,7 +26,7 @@ fn article(pod: &Pod) -> &'static str {
 }
 
 /// Explains a pod.
-pub fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
+pub(crate) fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
     let Some(pod) = draft.cluster().pods.get(id) else { return object::object(draft, id) };
     let product = pod.component.as_ref().map_or("", |it| it.product.as_str());
     heading(draft, pod);
@@ -231,7 +231,7 @@ fn own_etcd(draft: &Draft<'_>, pod: &Pod) -> Option<Phrase> {
 }
 
 /// Compares the number of a product's pods with that of the nodes.
-pub fn per_node(draft: &Draft<'_>, product: &str) -> Option<Phrase> {
+pub(crate) fn per_node(draft: &Draft<'_>, product: &str) -> Option<Phrase> {
     let cluster = draft.cluster();
     let pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == product)).collect();
     let nodes = cluster.nodes.len();

@@ -15,7 +15,7 @@ use crate::model::query::pods::pod_line;
 use crate::model::records::{naming_record, record, record_of_pod};
 
 /// Explains a product by its id.
-pub fn product(draft: &mut Draft<'_>, id: &str) {
+pub(crate) fn product(draft: &mut Draft<'_>, id: &str) {
     let cluster = draft.cluster();
     let pods = pods_of(cluster, id);
     let named = naming_record(id, pods.iter().map(|pod| record_of_pod(pod)));

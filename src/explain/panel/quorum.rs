@@ -11,7 +11,7 @@ use crate::model::query::pods::pod_line;
 use crate::model::topology::{EtcdLayout, Presence, Quorum};
 
 /// Explains the quorum.
-pub fn quorum(draft: &mut Draft<'_>) {
+pub(crate) fn quorum(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
     let layout = sentences::etcd_layout(cluster.topology.etcd);
     draft.article("quorum");
@@ -68,7 +68,7 @@ pub fn quorum(draft: &mut Draft<'_>) {
 }
 
 /// Adds what every part of etcd shows: its members, the quorum, and what would change it.
-pub fn members(draft: &mut Draft<'_>) {
+pub(crate) fn members(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
     for member in &cluster.topology.control_plane {
         match &member.etcd {

@@ -12,7 +12,7 @@ use crate::model::part::Section;
 use crate::model::pod::Pod;
 
 /// Explains a section of the cluster, or of the node `of`.
-pub fn section(draft: &mut Draft<'_>, of: &str, section: Section) {
+pub(crate) fn section(draft: &mut Draft<'_>, of: &str, section: Section) {
     if section == Section::ControlPlane && !of.is_empty() {
         node::node(draft, of);
     }

@@ -16,13 +16,13 @@ use crate::model::topology::{EtcdLayout, Quorum};
 const DAY: i64 = 86_400;
 
 /// How many pods of a role are ready, and how many there are.
-pub fn ready_of(cluster: &Cluster, role: Role) -> (usize, usize) {
+pub(crate) fn ready_of(cluster: &Cluster, role: Role) -> (usize, usize) {
     let all = pods_of(cluster, role).count();
     (pods_of(cluster, role).filter(|pod| cluster.is_serving(pod) == Some(true)).count(), all)
 }
 
 /// READY and STATUS in words.
-pub fn readiness(pod: &Pod) -> Option<Phrase> {
+pub(crate) fn readiness(pod: &Pod) -> Option<Phrase> {
     let (ratio, status) = (pod.ready.as_ref()?.value, pod_status(pod));
     if status.is_empty() {
         return Some(phrase!(
@@ -59,7 +59,7 @@ pub fn readiness(pod: &Pod) -> Option<Phrase> {
 }
 
 /// The number of restarts, with the pod's age.
-pub fn restarts(pod: &Pod) -> Option<Phrase> {
+pub(crate) fn restarts(pod: &Pod) -> Option<Phrase> {
     let restarts = pod.restarts.as_ref()?.value;
     let age = pod.age_secs.as_ref().map(|it| it.value);
     let count = thousands(restarts.count);
@@ -84,7 +84,7 @@ pub fn restarts(pod: &Pod) -> Option<Phrase> {
 }
 
 /// What a large number of restarts means.
-pub fn restart_rate(pod: &Pod) -> Option<Phrase> {
+pub(crate) fn restart_rate(pod: &Pod) -> Option<Phrase> {
     let count = i64::try_from(pod.restarts.as_ref()?.value.count).ok()?;
     let age = pod.age_secs.as_ref()?.value;
     let possible = pod.restarts_possible()?;
@@ -109,7 +109,7 @@ pub fn restart_rate(pod: &Pod) -> Option<Phrase> {
 }
 
 /// A warning event in words.
-pub fn warning(event: &Event) -> Phrase {
+pub(crate) fn warning(event: &Event) -> Phrase {
     let when = event.age_secs.map_or_else(
         || phrase!("A warning", "告警"),
         |secs| {
@@ -127,7 +127,7 @@ pub fn warning(event: &Event) -> Phrase {
 }
 
 /// The quorum in one sentence.
-pub fn quorum(quorum: Quorum) -> Phrase {
+pub(crate) fn quorum(quorum: Quorum) -> Phrase {
     let Quorum { members, alive, needed } = quorum;
     match (quorum.has_majority(), quorum.failure_tolerance()) {
         (false, _) => phrase!(
@@ -158,12 +158,12 @@ pub fn quorum(quorum: Quorum) -> Phrase {
 
 /// Whether the cluster is RKE2, which keeps its files in a directory of its own.
 /// Source: rancherlabs/support-tools#207.
-pub fn is_rke2(cluster: &Cluster) -> bool {
+pub(crate) fn is_rke2(cluster: &Cluster) -> bool {
     cluster.distribution.as_ref().is_some_and(|it| it.value == "rke2")
 }
 
 /// How etcd runs, for a subtitle.
-pub fn etcd_layout(layout: EtcdLayout) -> Phrase {
+pub(crate) fn etcd_layout(layout: EtcdLayout) -> Phrase {
     match layout {
         EtcdLayout::Stacked => phrase!("stacked control plane", "堆叠式控制平面"),
         EtcdLayout::External => phrase!("external etcd", "外部 etcd"),
@@ -172,12 +172,12 @@ pub fn etcd_layout(layout: EtcdLayout) -> Phrase {
 }
 
 /// A phrase from two finished texts.
-pub fn phrase_of(en: String, zh: String) -> Phrase {
+pub(crate) fn phrase_of(en: String, zh: String) -> Phrase {
     Phrase { en, zh }
 }
 
 /// Joins the parts of a subtitle with dots, without empty ones.
-pub fn join_with_dots(parts: impl IntoIterator<Item = Phrase>) -> Phrase {
+pub(crate) fn join_with_dots(parts: impl IntoIterator<Item = Phrase>) -> Phrase {
     let parts: Vec<Phrase> = parts.into_iter().filter(|it| !it.en.is_empty()).collect();
     let join = |of: fn(&Phrase) -> &str| parts.iter().map(of).collect::<Vec<_>>().join(" · ");
     phrase_of(join(|it| &it.en), join(|it| &it.zh))

@@ -6,10 +6,10 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
 
 /// The status of a pod on a lost node is out of date, however good it looks.
-pub fn pod_tone(cluster: &Cluster, pod: &Pod) -> Tone {
+pub(crate) fn pod_tone(cluster: &Cluster, pod: &Pod) -> Tone {
     if on_lost_node(cluster, pod) && !pod.has_finished() { Tone::Bad } else { tone(pod.is_well()) }
 }
 
-pub fn tone(is_healthy: Option<bool>) -> Tone {
+pub(crate) fn tone(is_healthy: Option<bool>) -> Tone {
     is_healthy.map_or(Tone::Plain, |it| if it { Tone::Good } else { Tone::Bad })
 }

@@ -49,7 +49,7 @@ pub struct Document<'a> {
     pub(super) rollouts: Vec<RolloutJson<'a>>,
     /// What the sender of a link, a shared file or a saved page wrote. Porthole has not checked it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) note: Option<String>,
+    pub note: Option<String>,
     /// How many findings were dismissed, by `--dismiss` or by the sender of a shared diagnosis. They are not among `findings`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) dismissed: Option<usize>,

@@ -56,7 +56,7 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
 }
 
 /// The number of a step. Only the cause and the steps that have a place are counted, so that no number is skipped.
-pub(crate) fn number(places: &[(usize, Located)], step: usize) -> Option<usize> {
+pub fn number(places: &[(usize, Located)], step: usize) -> Option<usize> {
     let drawn: BTreeSet<usize> = places.iter().map(|(step, _)| *step).chain([0]).collect();
     drawn.iter().position(|own| *own == step).map(|at| at + 1)
 }
@@ -130,7 +130,7 @@ pub fn arrows(steps: &[Step], places: &[(usize, Located)]) -> Vec<(usize, usize)
 }
 
 /// The part that best stands for each object, with its distance. It takes one pass over the scene, which can list every pod of a cluster.
-pub(crate) fn closest<'a>(scene: &Scene, wanted: &[&'a ObjectRef]) -> BTreeMap<&'a ObjectRef, Option<(usize, Located)>> {
+pub fn closest<'a>(scene: &Scene, wanted: &[&'a ObjectRef]) -> BTreeMap<&'a ObjectRef, Option<(usize, Located)>> {
     let mut found: BTreeMap<&ObjectRef, Option<(usize, Located)>> = wanted.iter().map(|object| (*object, None)).collect();
     if found.is_empty() {
         return found;

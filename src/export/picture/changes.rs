@@ -37,7 +37,7 @@ impl Marks {
     }
 
     /// The marks of the incidents that are resolved.
-    pub(crate) fn of_repairs(diagnosis: &Diagnosis) -> Self {
+    pub fn of_repairs(diagnosis: &Diagnosis) -> Self {
         let resolved = diagnosis.past_incidents().filter(|(_, past)| past.state == State::Resolved);
         Self { resolved: resolved.map(|(note, _)| note.subject.clone()).collect(), ..Self::default() }
     }
@@ -60,17 +60,17 @@ impl Marks {
     }
 
     /// Whether the part still runs in a simulated failure, but cannot do its work.
-    pub(crate) fn is_stuck(&self, part: &Part) -> bool {
+    pub fn is_stuck(&self, part: &Part) -> bool {
         self.fates.is_stuck(part)
     }
 
     /// Whether the part only appears later in a simulated failure. Such a part is not painted.
-    pub(crate) fn is_ahead(&self, part: &Part) -> bool {
+    pub fn is_ahead(&self, part: &Part) -> bool {
         self.fates.is_ahead(part)
     }
 
     /// The scene as a simulated failure leaves it; `None` if there is none.
-    pub(crate) fn applied_to(&self, scene: &crate::layout::scene::Scene) -> Option<crate::layout::scene::Scene> {
+    pub fn applied_to(&self, scene: &crate::layout::scene::Scene) -> Option<crate::layout::scene::Scene> {
         (!self.fates.is_empty()).then(|| crate::export::picture::simulated::simulated(scene, &self.fates))
     }
 

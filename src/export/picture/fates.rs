@@ -41,7 +41,7 @@ impl Fates {
     }
 
     /// The fates once some moments of a course have begun.
-    pub(crate) fn after(course: &Course, moments: usize) -> Self {
+    pub fn after(course: &Course, moments: usize) -> Self {
         let (mut fates, mut arrivals) = (Map::new(), Map::new());
         for (id, fate) in course.moments.iter().take(moments).flat_map(|moment| &moment.touched) {
             fates.insert(id.clone(), *fate);
@@ -55,7 +55,7 @@ impl Fates {
 
     /// Adds the number of pods that each node has received.
     #[must_use]
-    pub fn with_arrivals(self, arrivals: Map<ObjectRef, usize>) -> Self {
+    pub(crate) fn with_arrivals(self, arrivals: Map<ObjectRef, usize>) -> Self {
         Self { arrivals, ..self }
     }
 
@@ -72,7 +72,7 @@ impl Fates {
     }
 
     /// Whether nothing fails.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.of.is_empty()
     }
 
@@ -118,7 +118,7 @@ impl Fates {
     }
 
     /// The mark of a part: the worst fate among its objects, with a count.
-    pub fn mark_of(&self, part: &Part) -> Option<Mark> {
+    pub(crate) fn mark_of(&self, part: &Part) -> Option<Mark> {
         if part.id == PartId::Quorum {
             let (trend, sign, words) = match self.of_quorum()? {
                 Fate::Stuck => (Trend::Worse, "▼", text!("quorum lost", "失去法定人数")),

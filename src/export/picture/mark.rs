@@ -9,7 +9,7 @@ use crate::compare::comparison::Trend;
 pub struct Mark {
     pub trend: Trend,
     /// For example `▲`.
-    pub sign: &'static str,
+    pub(crate) sign: &'static str,
     /// For example `better` or `2 worse`.
     pub words: Phrase,
     /// Whether to draw it on the lower edge, clear of the heading above.

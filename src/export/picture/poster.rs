@@ -39,9 +39,9 @@ const MAX_STEPS: usize = 12;
 const MAX_TEXT_CHARS: usize = 300;
 
 pub struct Poster {
-    pub scene: Scene,
+    pub(crate) scene: Scene,
     /// A line of context, the title, and then one sentence for each step.
-    pub texts: Vec<String>,
+    pub(crate) texts: Vec<String>,
     steps: Vec<Step>,
     /// What was repaired or has changed.
     marks: Marks,
@@ -89,7 +89,7 @@ impl Poster {
     }
 
     /// Makes it the picture of a comparison. `is_older` says that its scene is the earlier side.
-    pub(crate) fn show_changes(&mut self, comparison: &crate::compare::comparison::Comparison, is_older: bool) {
+    pub fn show_changes(&mut self, comparison: &crate::compare::comparison::Comparison, is_older: bool) {
         let side = if is_older { phrase!("Before", "之前") } else { phrase!("After", "之后") };
         let title = printable(&comparison.headline.get(self.lang).replace('`', ""), MAX_TEXT_CHARS);
         (self.texts, self.steps) = (vec![format!("Porthole · {}", side.get(self.lang)), title], Vec::new());
@@ -97,7 +97,7 @@ impl Poster {
     }
 
     /// Leaves only the product's name above the diagram.
-    pub(crate) fn remove_answer(&mut self) {
+    pub fn remove_answer(&mut self) {
         (self.texts, self.steps, self.health) = (vec!["Porthole".to_owned()], Vec::new(), Health::Ok);
         self.marks = Marks::default();
     }

@@ -20,7 +20,7 @@ use crate::report::Report;
 const MAX_OBJECTS: usize = 8;
 
 /// The root, the effects, and then the impact, numbered as in the incident's card.
-pub(crate) fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
+pub fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     let Some(incident) = diagnosis.incidents.get(at) else { return Vec::new() };
     let about = |findings: &[usize]| -> Vec<Vec<ObjectRef>> {
         findings

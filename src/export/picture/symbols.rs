@@ -13,7 +13,7 @@ use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 
 /// Each symbol fits into 24 × 20 pixels.
-pub(crate) fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {
+pub fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {
     let squares =
         |it: Health| scene.parts.iter().filter_map(|part| part.cells.as_ref()).any(|cells| cells.of.iter().any(|(_, of)| *of == it));
     let has_icon = |part: &&Part| part.focusable && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_)));
@@ -46,7 +46,7 @@ pub(crate) fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {
 }
 
 /// The symbols for what is absent, unconfirmed or inferred.
-pub(crate) fn notation(scene: &Scene) -> Vec<(Svg, Text)> {
+pub fn notation(scene: &Scene) -> Vec<(Svg, Text)> {
     let has_question_mark = !scene.is_fitted() && scene.parts.iter().any(|it| it.presence == Drawn::NotShown && it.id != PartId::NotShown);
     let is_overview = Level::of_scene(scene) == Some(Level::Cluster);
     let uses = |it: Drawn| scene.parts.iter().any(|part| part.presence == it);

@@ -12,7 +12,7 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::measure::{DETAIL, ONE_LINE_CARD, SHOWN_CHARS, caption_ems, ems, truncate_to_width};
 use crate::layout::scene::{Caption, Drawn, Part};
 
-pub fn card(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn card(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
     let details: Vec<&Caption> = part.captions.iter().skip(1).filter(|it| **it != Caption::PlacedByCounting).collect();
     let low = r.h <= ONE_LINE_CARD + 0.5;

@@ -9,7 +9,7 @@ use crate::layout::geometry::Rect;
 use crate::layout::scene::{Cells, Health};
 
 /// Paints the squares as one path per health, so that thousands of them need only a few elements.
-pub fn cells(cells: &Cells) -> Svg {
+pub(crate) fn cells(cells: &Cells) -> Svg {
     shapes(cells, outline)
 }
 

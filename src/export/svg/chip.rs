@@ -15,7 +15,7 @@ use crate::layout::scene::{Caption, Drawn, Health, Part, Symbol};
 use crate::model::part::PartId;
 
 /// Where the text begins, after the icon.
-pub(crate) const INDENT: f32 = 31.0;
+pub const INDENT: f32 = 31.0;
 
 pub(super) fn chip(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
@@ -90,17 +90,17 @@ pub(super) fn sign(part: &Part, x: f32, y: f32) -> Svg {
 }
 
 /// Joins as many leading details as fit into `room`.
-pub(crate) fn fitting(details: &[String], room: f32) -> Option<String> {
+pub fn fitting(details: &[String], room: f32) -> Option<String> {
     (1..=details.len()).rev().filter_map(|count| Some(details.get(..count)?.join(" · "))).find(|it| ems(it) * SMALL <= room)
 }
 
 /// Truncates a text to `room` pixels, at an em of `size` pixels.
-pub(crate) fn fit(text: &str, room: f32, size: f32) -> String {
+pub fn fit(text: &str, room: f32, size: f32) -> String {
     if ems(text) * size <= room { text.to_owned() } else { truncate_to_width(text, room / size - 0.4) }
 }
 
 /// Shortens a name in the middle, because generated names differ at the end. Host names and names with spaces are cut at the end.
-pub(crate) fn fit_name(name: &str, room: f32, size: f32) -> String {
+pub fn fit_name(name: &str, room: f32, size: f32) -> String {
     let fits = |it: &str| ems(it) * size <= room;
     if let Some(whole) = [Some(name), name.strip_prefix("kube-")].into_iter().flatten().find(|it| fits(it)) {
         return whole.to_owned();

@@ -14,7 +14,7 @@ use crate::model::part::PartId;
 const CORNER: f32 = 10.0;
 
 /// Paints an edge. `emphasis` is an extra CSS class for a highlighted or dimmed one.
-pub(crate) fn edge_in(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> Svg {
+pub fn edge_in(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> Svg {
     let joins_ring = edge.to == PartId::Quorum;
     let end = edge.points.last().copied().unwrap_or_default();
     svg![

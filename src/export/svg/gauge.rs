@@ -39,7 +39,7 @@ impl Member {
 }
 
 /// Paints the ring. `counts` is `(members, alive, needed)`.
-pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) -> Svg {
+pub(crate) fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) -> Svg {
     let r = part.rect;
     let mut members: Vec<(Point, Member)> = scene
         .edges

@@ -11,7 +11,7 @@ use crate::layout::measure::BOLD;
 use crate::layout::scene::{Caption, Part};
 
 /// Paints the kubectl client.
-pub fn client(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn client(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
     let name = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
     let middle = r.y + r.h / 2.0;
@@ -23,7 +23,7 @@ pub fn client(part: &Part, lang: Lang) -> Svg {
 }
 
 /// Paints the address that kubectl uses.
-pub fn endpoint(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn endpoint(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
     let kind = part.captions.first();
     let address = part.captions.get(1).map(|it| caption_text(it, lang));

@@ -5,7 +5,7 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::scene::{Drawn, Health};
 
 /// The status icon, 16 units wide and centred on `x`, `y`.
-pub fn state(health: Health, presence: Drawn, x: f32, y: f32) -> Svg {
+pub(crate) fn state(health: Health, presence: Drawn, x: f32, y: f32) -> Svg {
     let (class, outline, mark) = match (presence, health) {
         (Drawn::NotShown, _) | (_, Health::Unknown) => {
             ("dg-icon dg-icon-unknown", CIRCLE, "M-2.3 -1.8a2.4 2.4 0 1 1 3.4 2.2c-.8 .4-1.1 .8-1.1 1.6M0 4.1v.2")
@@ -35,12 +35,12 @@ pub(super) fn note(x: f32, y: f32) -> Svg {
 }
 
 /// The icon for an inferred part: two waves, 10 units wide and centred on `x`, `y`.
-pub fn inferred(x: f32, y: f32) -> Svg {
+pub(crate) fn inferred(x: f32, y: f32) -> Svg {
     path("dg-inferred", format!("M{} {}q2.5 -3 5 0t5 0m-10 4q2.5 -3 5 0t5 0", n(x - 5.0), n(y - 2.0)))
 }
 
 /// The restart icon: a circular arrow, 12 units wide.
-pub fn restarts(x: f32, y: f32) -> Svg {
+pub(crate) fn restarts(x: f32, y: f32) -> Svg {
     Svg::group(svg![path("dg-icon-turn", "M3.9 -2.2a4.5 4.5 0 1 0 .6 2.6"), path("dg-icon-turn", "M4.4 -4.9v3h-3")])
         .with("class", "dg-icon-restarts")
         .with("transform", format!("translate({} {})", n(x), n(y)))

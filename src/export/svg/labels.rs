@@ -75,7 +75,7 @@ pub fn health(health: Health) -> Text {
 }
 
 /// The severity of a timeline event.
-pub fn grade(health: Health) -> Text {
+pub(crate) fn grade(health: Health) -> Text {
     match health {
         Health::Ok | Health::Unknown => text!("normal", "正常过程"),
         Health::Look => text!("warning", "警告"),
@@ -84,7 +84,7 @@ pub fn grade(health: Health) -> Text {
 }
 
 /// The text for a part's presence; `None` if the input shows the part.
-pub fn presence(drawn: Drawn) -> Option<Text> {
+pub(crate) fn presence(drawn: Drawn) -> Option<Text> {
     match drawn {
         Drawn::Seen => None,
         Drawn::Inferred => Some(text!("inferred", "推断")),

@@ -47,7 +47,7 @@ pub fn health_class(health: Health) -> &'static str {
     }
 }
 
-pub fn presence_class(presence: Drawn) -> &'static str {
+pub(crate) fn presence_class(presence: Drawn) -> &'static str {
     match presence {
         Drawn::Seen => "",
         Drawn::Inferred => "is-inferred",
@@ -61,7 +61,7 @@ pub fn is_ground(shape: Shape) -> bool {
     matches!(shape, Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
 }
 
-pub fn shape_class(shape: Shape) -> &'static str {
+pub(crate) fn shape_class(shape: Shape) -> &'static str {
     match shape {
         Shape::Section => "dg-section",
         Shape::Card => "dg-card",
@@ -81,7 +81,7 @@ pub fn shape_class(shape: Shape) -> &'static str {
 }
 
 /// Joins class names, without the empty ones.
-pub fn classes(names: &[&str]) -> String {
+pub(crate) fn classes(names: &[&str]) -> String {
     names.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
 }
 

@@ -8,7 +8,7 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::measure::ems;
 use crate::layout::scene::Part;
 
-pub fn section(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn section(part: &Part, lang: Lang) -> Svg {
     let (x, y) = (part.rect.x, part.rect.y + 13.0);
     let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
     let remark = part.captions.get(1).map(|it| caption_text(it, lang));

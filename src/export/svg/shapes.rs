@@ -26,7 +26,7 @@ pub fn text(class: &'static str, x: f32, y: f32, words: String) -> Svg {
 }
 
 /// Right-aligned text that ends at `x`.
-pub fn text_to(class: &'static str, x: f32, y: f32, words: String) -> Svg {
+pub(crate) fn text_to(class: &'static str, x: f32, y: f32, words: String) -> Svg {
     text(class, x, y, words).with("text-anchor", "end")
 }
 

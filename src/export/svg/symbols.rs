@@ -6,7 +6,7 @@ use crate::layout::scene::Symbol;
 use crate::model::component::Role;
 
 /// The icon, centred on `x`, `y`.
-pub fn symbol(symbol: Symbol, x: f32, y: f32) -> Svg {
+pub(crate) fn symbol(symbol: Symbol, x: f32, y: f32) -> Svg {
     path("dg-symbol", outline(symbol)).with("transform", format!("translate({} {})", n(x), n(y)))
 }
 

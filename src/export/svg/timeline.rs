@@ -17,7 +17,7 @@ use crate::layout::timeline::NAMES;
 const MIN_LABEL_WIDTH: f32 = 40.0;
 
 /// Paints a lane with its name.
-pub fn lane(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn lane(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
     let mut captions = part.captions.iter().map(|it| caption_text(it, lang));
     let name = captions.next().unwrap_or_default();
@@ -31,7 +31,7 @@ pub fn lane(part: &Part, lang: Lang) -> Svg {
 }
 
 /// Paints an event as a point, or as a bar with an icon at its end if it has a duration.
-pub fn mark(part: &Part) -> Svg {
+pub(crate) fn mark(part: &Part) -> Svg {
     let r = part.rect;
     let y = r.center().y;
     let x = r.right() - r.h / 2.0;
@@ -53,7 +53,7 @@ pub(super) fn mark_label(scene: &Scene, part: &Part, lang: Lang) -> Svg {
 }
 
 /// Paints a vertical line with its label: centred for an axis tick, to one side for the first sign of an incident.
-pub fn tick(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn tick(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
     let mut texts = part.captions.iter().map(|it| caption_text(it, lang));
     let first = texts.next().unwrap_or_default();

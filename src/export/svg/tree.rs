@@ -11,22 +11,23 @@ pub enum Svg {
 }
 
 /// A list of values that are each an [`Svg`] or an optional one.
+#[macro_export]
 macro_rules! svg {
     ($($item:expr),* $(,)?) => { $crate::export::svg::tree::Svg::List(vec![$($item.into()),*]) };
 }
-pub(crate) use svg;
+pub use svg;
 
 impl Svg {
-    pub fn element(tag: &'static str) -> Self {
+    pub(crate) fn element(tag: &'static str) -> Self {
         Self::Element { tag, attributes: Vec::new(), inside: Box::default() }
     }
 
-    pub fn group(inside: Self) -> Self {
+    pub(crate) fn group(inside: Self) -> Self {
         Self::element("g").around(inside)
     }
 
     /// Adds an attribute to an element.
-    pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
+    pub(crate) fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
         if let Self::Element { attributes, .. } = &mut self {
             attributes.push((name, value.into()));
         }
@@ -34,7 +35,7 @@ impl Svg {
     }
 
     /// Sets the content of an element.
-    pub fn around(mut self, content: Self) -> Self {
+    pub(crate) fn around(mut self, content: Self) -> Self {
         if let Self::Element { inside, .. } = &mut self {
             **inside = content;
         }
@@ -42,7 +43,7 @@ impl Svg {
     }
 
     /// Appends it as XML.
-    pub fn write(&self, out: &mut String) {
+    pub(crate) fn write(&self, out: &mut String) {
         match self {
             Self::Element { tag, attributes, inside } => {
                 *out += &format!("<{tag}");

@@ -13,7 +13,7 @@ const NEXT: usize = 1;
 const KNOWN: usize = 2;
 
 /// Encodes lines into `out`.
-pub fn write(lines: &[&str], out: &mut Vec<u8>) {
+pub(crate) fn write(lines: &[&str], out: &mut Vec<u8>) {
     number::write(lines.len(), out);
     let mut keys = Keys::default();
     let mut values: Vec<Vec<u8>> = Vec::new();
@@ -47,7 +47,7 @@ pub fn write(lines: &[&str], out: &mut Vec<u8>) {
 }
 
 /// Decodes lines into `text`; `None` if the data is malformed.
-pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
+pub(crate) fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
     let count = number::read(from)?;
     if count > from.len() {
         return None;

@@ -10,7 +10,7 @@ pub const PAGE_HEAD_LEN: usize = 64 << 10;
 const DOCTYPE: &[u8] = b"<!doctype html";
 
 /// Whether these first bytes belong to an HTML document.
-pub fn is_html(head: &[u8]) -> bool {
+pub(crate) fn is_html(head: &[u8]) -> bool {
     let text = head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(head).trim_ascii_start();
     text.get(..DOCTYPE.len()).is_some_and(|start| start.eq_ignore_ascii_case(DOCTYPE))
 }
@@ -21,7 +21,7 @@ pub fn is_page(head: &[u8]) -> bool {
 }
 
 /// The payload of Porthole's page, which is empty unless the page was saved with one. `None` for any other file.
-pub fn embedded_payload(bytes: &[u8]) -> Option<&str> {
+pub(crate) fn embedded_payload(bytes: &[u8]) -> Option<&str> {
     let rest = bytes.get(payload_start(bytes)?..)?;
     let value = rest.split(|byte| *byte == b'"' || !byte.is_ascii()).next()?;
     std::str::from_utf8(value).ok()

@@ -59,7 +59,7 @@ fn run(deflate: &mut Compress, bytes: &[u8], flush: FlushCompress, max_len: usiz
 }
 
 /// Inflates the bytes; `None` if they are malformed or the result is too large.
-pub fn decompress_body(body: &[u8]) -> Option<Vec<u8>> {
+pub(crate) fn decompress_body(body: &[u8]) -> Option<Vec<u8>> {
     let mut inflate = Decompress::new(false);
     let mut out = Vec::new();
     let mut stored = Vec::new();

@@ -24,7 +24,7 @@ struct Shape {
 }
 
 /// Encodes the table at the start of `lines`. Returns its number of lines, or 0 if there is no table.
-pub fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
+pub(crate) fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
     let Some(starts) = lines.first().and_then(|it| starts(it)) else { return 0 };
     let mut rows: Vec<Vec<&str>> = Vec::new();
     for line in lines {
@@ -55,7 +55,7 @@ pub fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
 }
 
 /// Decodes a table into `text`; `None` if the data is malformed.
-pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
+pub(crate) fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
     let (count, columns) = (number::read(from)?, number::read(from)?);
     let (indent, gap) = (number::read(from)?, number::read(from)?);
     let mut actual_widths = Vec::new();

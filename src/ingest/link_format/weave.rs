@@ -13,7 +13,7 @@ const KEYED: u8 = 2;
 const MIN_KEYED_LINES: usize = 64;
 
 /// Serialises a payload. `by_key` groups the values of each key.
-pub fn weave(payload: &Payload, by_key: bool) -> Vec<u8> {
+pub(crate) fn weave(payload: &Payload, by_key: bool) -> Vec<u8> {
     let mut out = Vec::new();
     word(&payload.notes, &mut out);
     for it in &payload.texts {
@@ -51,7 +51,7 @@ pub(super) fn as_lines(payload: &Payload) -> Vec<u8> {
 }
 
 /// The inverse of [`weave`]; `None` if the data is malformed.
-pub fn unweave(mut from: &[u8]) -> Option<Payload> {
+pub(crate) fn unweave(mut from: &[u8]) -> Option<Payload> {
     let mut payload = Payload { notes: read_word(&mut from)?, texts: Vec::new() };
     while !from.is_empty() {
         let mut it = Named { name: read_word(&mut from)?, text: String::new() };
@@ -77,7 +77,7 @@ pub fn unweave(mut from: &[u8]) -> Option<Payload> {
 }
 
 /// Consumes a line and returns it without its newline.
-pub fn line<'a>(from: &mut &'a [u8]) -> Option<&'a str> {
+pub(crate) fn line<'a>(from: &mut &'a [u8]) -> Option<&'a str> {
     let end = memchr::memchr(b'\n', from)?;
     let (line, rest) = from.split_at_checked(end)?;
     *from = rest.get(1..)?;

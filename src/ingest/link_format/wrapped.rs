@@ -21,14 +21,14 @@ impl Payload {
     }
 
     /// The length of [`Self::link`], or `max_len + 1` if it is longer. Packing stops as soon as that is certain.
-    pub(crate) fn link_length(&self, max_len: usize) -> usize {
+    pub fn link_length(&self, max_len: usize) -> usize {
         // Four characters encode three bytes.
         let packed = self.pack_up_to(max_len.div_ceil(4) * 3);
         (MARK.len() + 1 + letters::encode(&packed).len()).min(max_len + 1)
     }
 
     /// A quick estimate of whether the link is much longer than `max_len`. The slow compression does not halve the result of the quick one.
-    pub(crate) fn is_far_longer_than(&self, max_len: usize) -> bool {
+    pub fn is_far_longer_than(&self, max_len: usize) -> bool {
         let max_bytes = 2 * max_len.div_ceil(4) * 3;
         self.pack_quickly(max_bytes).len() > max_bytes
     }
@@ -66,7 +66,7 @@ impl Payload {
     }
 
     /// Encodes as an uncompressed file, for immediate use where size does not matter.
-    pub(crate) fn loose_file(&self) -> Vec<u8> {
+    pub fn loose_file(&self) -> Vec<u8> {
         [FILE, MARK.as_bytes(), b"\n", &self.pack_uncompressed()].concat()
     }
 
@@ -118,7 +118,7 @@ pub fn file_of_link(payload: &str) -> Vec<u8> {
 }
 
 /// Extracts the payload of a file, a saved page, or a text that begins with a link, in the form of a link. Does not validate it.
-pub(crate) fn payload_of_file(bytes: &[u8]) -> Option<String> {
+pub fn payload_of_file(bytes: &[u8]) -> Option<String> {
     if !is_parcel(bytes) {
         return None;
     }
@@ -153,7 +153,7 @@ fn cut(payload: &str, of: Option<usize>) -> Flaw {
 }
 
 /// The length of the payload of a link, from its first characters.
-pub(crate) fn declared_length(payload: &str) -> Option<usize> {
+pub fn declared_length(payload: &str) -> Option<usize> {
     let (mark, _) = payload.split_once('.')?;
     match Payload::marked(payload.get(..mark.len() + 9)?, mark) {
         Err(Flaw::Cut { of, .. }) => of,

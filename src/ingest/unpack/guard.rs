@@ -35,7 +35,7 @@ impl Default for Limits {
 }
 
 /// What has been consumed and produced so far, shared by all readers of one input.
-pub struct Meter {
+pub(crate) struct Meter {
     pub limits: Limits,
     /// Decodes the names that Chinese Windows writes into a zip.
     pub gb18030: Option<MakeGb18030>,
@@ -48,27 +48,27 @@ pub struct Meter {
 }
 
 impl Meter {
-    pub fn new(limits: Limits) -> Self {
+    pub(crate) fn new(limits: Limits) -> Self {
         let none = || Cell::new(0);
         Self { limits, gb18030: None, consumed: none(), produced: none(), over: Cell::new(false), unreadable: Cell::new(false) }
     }
 
     /// Counts bytes that were read.
-    pub fn count_bytes(&self, count: usize) {
+    pub(crate) fn count_bytes(&self, count: usize) {
         self.consumed.set(self.consumed.get().saturating_add(count as u64));
     }
 
     /// Notes that the input itself cannot be read any further.
-    pub fn fail(&self) {
+    pub(crate) fn fail(&self) {
         self.unreadable.set(true);
     }
 
-    pub fn unreadable(&self) -> bool {
+    pub(crate) fn unreadable(&self) -> bool {
         self.unreadable.get()
     }
 
     /// Whether reading must stop.
-    pub fn exhausted(&self) -> bool {
+    pub(crate) fn exhausted(&self) -> bool {
         self.over.get() || self.unreadable.get()
     }
 
@@ -82,13 +82,13 @@ impl Meter {
 
 /// The size and checksum that a zip declares for an entry.
 #[derive(Clone, Copy)]
-pub struct Declared {
+pub(crate) struct Declared {
     pub size: u64,
     pub crc: u32,
 }
 
 /// Enforces the limits on a decoder. The first fault ends the stream, and the creator of the guard reports it.
-pub struct Guard<'a> {
+pub(crate) struct Guard<'a> {
     decoder: &'a mut dyn Stream,
     meter: &'a Meter,
     declared: Option<Declared>,
@@ -100,7 +100,7 @@ pub struct Guard<'a> {
 }
 
 impl<'a> Guard<'a> {
-    pub fn new(decoder: &'a mut dyn Stream, meter: &'a Meter, declared: Option<Declared>) -> Self {
+    pub(crate) fn new(decoder: &'a mut dyn Stream, meter: &'a Meter, declared: Option<Declared>) -> Self {
         Self { decoder, meter, declared, crc: Crc::new(), begun: meter.consumed.get(), produced: 0, fault: None }
     }
 

@@ -15,7 +15,7 @@ enum Place {
 }
 
 /// The content of the gzip members.
-pub struct Gunzip<'a> {
+pub(crate) struct Gunzip<'a> {
     inflate: Inflate<'a>,
     place: Place,
     /// Checksum and length (modulo 2³²) of the member's content so far.
@@ -23,7 +23,7 @@ pub struct Gunzip<'a> {
 }
 
 impl<'a> Gunzip<'a> {
-    pub fn new(stream: &'a mut dyn Stream) -> Self {
+    pub(crate) fn new(stream: &'a mut dyn Stream) -> Self {
         Self { inflate: Inflate::new(stream), place: Place::Header, crc: Crc::new() }
     }
 

@@ -8,7 +8,7 @@ use super::stream::{Fault, Stream};
 const CHUNK_LEN: usize = 32 << 10;
 
 /// The compressed bytes, in chunks.
-pub struct Pieces<'a> {
+pub(crate) struct Pieces<'a> {
     stream: &'a mut dyn Stream,
     piece: Vec<u8>,
     have: usize,
@@ -16,12 +16,12 @@ pub struct Pieces<'a> {
 }
 
 impl<'a> Pieces<'a> {
-    pub fn new(stream: &'a mut dyn Stream) -> Self {
+    pub(crate) fn new(stream: &'a mut dyn Stream) -> Self {
         Self { stream, piece: vec![0; CHUNK_LEN], have: 0, at: 0 }
     }
 
     /// The next bytes; empty only at the end.
-    pub fn next(&mut self) -> Result<&[u8], Fault> {
+    pub(crate) fn next(&mut self) -> Result<&[u8], Fault> {
         if self.at >= self.have {
             self.have = self.stream.read(&mut self.piece)?;
             self.at = 0;
@@ -30,12 +30,12 @@ impl<'a> Pieces<'a> {
     }
 
     /// Skips that many bytes.
-    pub fn pass(&mut self, count: usize) {
+    pub(crate) fn pass(&mut self, count: usize) {
         self.at += count;
     }
 
     /// The next byte, which must exist.
-    pub fn byte(&mut self) -> Result<u8, Fault> {
+    pub(crate) fn byte(&mut self) -> Result<u8, Fault> {
         let byte = self.next()?.first().copied().ok_or(Fault::Cut)?;
         self.pass(1);
         Ok(byte)
@@ -43,25 +43,25 @@ impl<'a> Pieces<'a> {
 }
 
 /// The inflated content.
-pub struct Inflate<'a> {
+pub(crate) struct Inflate<'a> {
     pub below: Pieces<'a>,
     state: Decompress,
     ended: bool,
 }
 
 impl<'a> Inflate<'a> {
-    pub fn new(stream: &'a mut dyn Stream) -> Self {
+    pub(crate) fn new(stream: &'a mut dyn Stream) -> Self {
         Self { below: Pieces::new(stream), state: Decompress::new(false), ended: false }
     }
 
     /// Starts again with the bytes that follow.
-    pub fn restart(&mut self) {
+    pub(crate) fn restart(&mut self) {
         self.state.reset(false);
         self.ended = false;
     }
 
     /// How many compressed bytes it has consumed.
-    pub fn taken(&self) -> u64 {
+    pub(crate) fn taken(&self) -> u64 {
         self.state.total_in()
     }
 }

@@ -5,7 +5,7 @@ use crate::ingest::link_format::wrapped::is_parcel;
 
 /// The types of file that unpacking distinguishes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// One compressed file.
     Gzip,
     /// One file compressed with xz.
@@ -21,7 +21,7 @@ pub enum Kind {
 }
 
 /// The type of a file that begins with these bytes.
-pub fn kind(head: &[u8]) -> Kind {
+pub(crate) fn kind(head: &[u8]) -> Kind {
     match head {
         [0x1F, 0x8B, ..] => Kind::Gzip,
         [0xFD, b'7', b'z', b'X', b'Z', 0, ..] => Kind::Xz,

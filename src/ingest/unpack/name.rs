@@ -11,7 +11,7 @@ const MAX_SHOWN_CHARS: usize = 200;
 
 /// What a name in an archive refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Name {
+pub(crate) enum Name {
     /// A file, by its path with `/` and without `.`.
     File(String),
     /// A folder, or a file that an operating system adds for itself.
@@ -21,7 +21,7 @@ pub enum Name {
 }
 
 /// Classifies a name.
-pub fn name(name: &str) -> Name {
+pub(crate) fn name(name: &str) -> Name {
     if name.ends_with('/') {
         return Name::Nothing;
     }
@@ -51,7 +51,7 @@ pub fn name(name: &str) -> Name {
 }
 
 /// A refused name that can safely be shown in a message.
-pub fn printable_name(name: &str) -> String {
+pub(crate) fn printable_name(name: &str) -> String {
     let mut out = String::new();
     match name.char_indices().nth(MAX_SHOWN_CHARS).and_then(|(end, _)| name.get(..end)) {
         Some(begin) => {
@@ -70,7 +70,7 @@ fn push(out: &mut String, name: &str) {
 
 /// A zip's name as text. Windows uses the local code page without saying which one, so only ASCII letters are kept unless the name is
 /// valid UTF-8.
-pub fn decoded(bytes: &[u8]) -> String {
+pub(crate) fn decoded(bytes: &[u8]) -> String {
     let text = match std::str::from_utf8(bytes) {
         Ok(text) => text.to_owned(),
         Err(_) => return bytes.iter().map(|byte| if byte.is_ascii() { char::from(*byte) } else { char::REPLACEMENT_CHARACTER }).collect(),
@@ -80,7 +80,7 @@ pub fn decoded(bytes: &[u8]) -> String {
 }
 
 /// A name in the code page of Chinese Windows; `None` if it is UTF-8 or looks like another code page.
-pub fn decoded_gbk(bytes: &[u8], make: MakeGb18030) -> Option<String> {
+pub(crate) fn decoded_gbk(bytes: &[u8], make: MakeGb18030) -> Option<String> {
     if std::str::from_utf8(bytes).is_ok() || !is_gb18030(bytes) {
         return None;
     }
@@ -90,7 +90,7 @@ pub fn decoded_gbk(bytes: &[u8], make: MakeGb18030) -> Option<String> {
 }
 
 /// Whether a file of this name would be read if it were not a link: text, or a log, possibly rotated.
-pub fn looks_readable(name: &str) -> bool {
+pub(crate) fn looks_readable(name: &str) -> bool {
     let endings = name.rsplit('/').next().unwrap_or_default().split('.').skip(1);
     let known = ["txt", "json", "yaml", "yml", "log", "out"];
     endings.into_iter().any(|ending| known.iter().any(|it| ending.eq_ignore_ascii_case(it)))

@@ -8,7 +8,7 @@ use crate::ingest::link_format::saved_page::{PAGE_HEAD_LEN, is_html};
 
 /// Why a stream ended early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
+pub(crate) enum Fault {
     /// The creator of the failed reader reports the reason, so that each fault is reported once.
     Noted,
     /// Bytes are missing.
@@ -18,7 +18,7 @@ pub enum Fault {
 }
 
 /// A sequence of bytes, parts of which can be skipped.
-pub trait Stream {
+pub(crate) trait Stream {
     /// Fills the start of `into`; returns how many bytes were written, 0 only at the end.
     fn read(&mut self, into: &mut [u8]) -> Result<usize, Fault>;
 
@@ -39,7 +39,7 @@ pub trait Stream {
 }
 
 /// Adapts a stream to `std::io::Read` for callers outside.
-pub struct Content<'a>(pub &'a mut dyn Stream);
+pub(crate) struct Content<'a>(pub &'a mut dyn Stream);
 
 impl Read for Content<'_> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
@@ -48,7 +48,7 @@ impl Read for Content<'_> {
 }
 
 /// Reads until `into` is full or the stream ends; returns how many bytes were read, and the fault that ended it, if any.
-pub fn read_until_full(from: &mut dyn Stream, into: &mut [u8]) -> (usize, Result<(), Fault>) {
+pub(crate) fn read_until_full(from: &mut dyn Stream, into: &mut [u8]) -> (usize, Result<(), Fault>) {
     let mut have = 0;
     while have < into.len() {
         match from.read(into.get_mut(have..).unwrap_or_default()) {
@@ -61,7 +61,7 @@ pub fn read_until_full(from: &mut dyn Stream, into: &mut [u8]) -> (usize, Result
 }
 
 /// Reads at most that many bytes, as far as they exist and fit into memory; `expected` is the likely number.
-pub fn read_all(from: &mut dyn Stream, max_count: u64, expected: u64) -> Vec<u8> {
+pub(crate) fn read_all(from: &mut dyn Stream, max_count: u64, expected: u64) -> Vec<u8> {
     let mut bytes = Vec::new();
     // Reserving avoids growth by doubling. If it fails, a smaller size may still fit.
     let _ = bytes.try_reserve_exact(usize::try_from(expected.min(max_count)).unwrap_or_default());
@@ -78,12 +78,12 @@ pub fn read_all(from: &mut dyn Stream, max_count: u64, expected: u64) -> Vec<u8>
 }
 
 /// A little-endian number of `length` bytes; 0 if there is none.
-pub fn little_endian(bytes: &[u8], at: usize, length: usize) -> u64 {
+pub(crate) fn little_endian(bytes: &[u8], at: usize, length: usize) -> u64 {
     bytes.get(at..at + length).unwrap_or_default().iter().rev().fold(0, |number, byte| number << 8 | u64::from(*byte))
 }
 
 /// The next bytes of a stream, up to a length, all of which must exist.
-pub struct Part<'a> {
+pub(crate) struct Part<'a> {
     stream: &'a mut dyn Stream,
     left: u64,
     /// Whether some were missing.
@@ -91,12 +91,12 @@ pub struct Part<'a> {
 }
 
 impl<'a> Part<'a> {
-    pub fn new(stream: &'a mut dyn Stream, length: u64) -> Self {
+    pub(crate) fn new(stream: &'a mut dyn Stream, length: u64) -> Self {
         Self { stream, left: length, cut: false }
     }
 
     /// Skips what is left and that many bytes more; returns whether they existed.
-    pub fn finish(&mut self, more: u64) -> Result<bool, Fault> {
+    pub(crate) fn finish(&mut self, more: u64) -> Result<bool, Fault> {
         let rest = self.left.saturating_add(more);
         self.left = 0;
         Ok(!self.cut && self.stream.skip(rest)? == rest)
@@ -125,10 +125,10 @@ impl Stream for Part<'_> {
 }
 
 /// Number of bytes that identify a file: the size of a tar header.
-pub const HEAD: usize = 512;
+pub(crate) const HEAD: usize = 512;
 
 /// A stream whose first bytes were examined.
-pub struct Peeked<'a> {
+pub(crate) struct Peeked<'a> {
     head: Vec<u8>,
     have: usize,
     at: usize,
@@ -138,7 +138,7 @@ pub struct Peeked<'a> {
 }
 
 impl<'a> Peeked<'a> {
-    pub fn new(stream: &'a mut dyn Stream) -> Self {
+    pub(crate) fn new(stream: &'a mut dyn Stream) -> Self {
         let mut head = vec![0; HEAD];
         // Bytes before a fault are valid, and the fault will occur again.
         let (mut have, end) = read_until_full(stream, &mut head);
@@ -151,7 +151,7 @@ impl<'a> Peeked<'a> {
     }
 
     /// The first bytes.
-    pub fn head(&self) -> &[u8] {
+    pub(crate) fn head(&self) -> &[u8] {
         self.head.get(..self.have).unwrap_or_default()
     }
 }
@@ -176,7 +176,7 @@ impl Stream for Peeked<'_> {
 }
 
 /// Copies as many bytes as fit; returns how many.
-pub fn copy(from: &[u8], into: &mut [u8]) -> usize {
+pub(crate) fn copy(from: &[u8], into: &mut [u8]) -> usize {
     let count = from.len().min(into.len());
     if let (Some(into), Some(from)) = (into.get_mut(..count), from.get(..count)) {
         into.copy_from_slice(from);

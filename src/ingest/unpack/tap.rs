@@ -11,7 +11,7 @@ use crate::ingest::origin::Origin;
 const CHUNK_LEN: usize = 64 << 10;
 
 /// An origin's bytes from a position on.
-pub struct Tap<'a> {
+pub(crate) struct Tap<'a> {
     origin: &'a dyn Origin,
     size: u64,
     /// The position of the next byte.
@@ -24,22 +24,22 @@ pub struct Tap<'a> {
 
 impl<'a> Tap<'a> {
     /// At the start.
-    pub fn new(origin: &'a dyn Origin, meter: &'a Meter) -> Self {
+    pub(crate) fn new(origin: &'a dyn Origin, meter: &'a Meter) -> Self {
         Self { origin, size: origin.size(), at: 0, ahead: Vec::new(), from: 0, meter }
     }
 
     /// The decoder for names in GBK, if there is one.
-    pub fn gb18030(&self) -> Option<MakeGb18030> {
+    pub(crate) fn gb18030(&self) -> Option<MakeGb18030> {
         self.meter.gb18030
     }
 
     /// The position of the next byte.
-    pub fn place(&self) -> u64 {
+    pub(crate) fn place(&self) -> u64 {
         self.at
     }
 
     /// Moves to a position, or to the end if it does not exist.
-    pub fn go(&mut self, to: u64) {
+    pub(crate) fn go(&mut self, to: u64) {
         self.at = to.min(self.size);
     }
 
@@ -77,7 +77,7 @@ impl Stream for Tap<'_> {
 }
 
 /// Reads up to `length` bytes at an offset. An error is recorded in the meter and ends the read.
-pub fn read_at(origin: &dyn Origin, meter: &Meter, at: u64, length: usize) -> Vec<u8> {
+pub(crate) fn read_at(origin: &dyn Origin, meter: &Meter, at: u64, length: usize) -> Vec<u8> {
     let mut bytes = vec![0; length];
     let mut have = 0;
     while have < length {

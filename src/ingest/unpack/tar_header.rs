@@ -3,7 +3,7 @@
 use super::stream::HEAD;
 
 /// The fields of a header.
-pub struct Header {
+pub(crate) struct Header {
     /// The name with its folder, which ustar stores separately.
     pub name: Vec<u8>,
     /// Size of the content without padding.
@@ -13,7 +13,7 @@ pub struct Header {
 }
 
 /// Parses a header if its checksum is right.
-pub fn header(block: &[u8; HEAD]) -> Option<Header> {
+pub(crate) fn header(block: &[u8; HEAD]) -> Option<Header> {
     if !sums_up(block) {
         return None;
     }
@@ -29,7 +29,7 @@ pub fn header(block: &[u8; HEAD]) -> Option<Header> {
 }
 
 /// Whether a file that begins like this is a tar: by the checksum, or by the magic number with its zeros, which no text contains.
-pub fn is_tar(head: &[u8]) -> bool {
+pub(crate) fn is_tar(head: &[u8]) -> bool {
     let magic = matches!(head.get(257..263), Some(b"ustar\0" | b"ustar "));
     magic && head.contains(&0) || head.first_chunk::<HEAD>().is_some_and(sums_up)
 }
@@ -64,20 +64,20 @@ fn amount(field: &[u8]) -> Option<u64> {
 }
 
 /// A field up to its terminating zero.
-pub fn text(field: &[u8]) -> &[u8] {
+pub(crate) fn text(field: &[u8]) -> &[u8] {
     field.split(|byte| *byte == 0).next().unwrap_or_default()
 }
 
 /// The pax records that are used.
 #[derive(Default)]
-pub struct Pax {
+pub(crate) struct Pax {
     pub path: Option<Vec<u8>>,
     pub size: Option<u64>,
     pub sparse: bool,
 }
 
 /// Parses records of the form `length key=value\n`, up to the first invalid one.
-pub fn pax(mut records: &[u8]) -> Pax {
+pub(crate) fn pax(mut records: &[u8]) -> Pax {
     let mut found = Pax::default();
     while let Some((record, rest)) = record(records) {
         records = rest;

@@ -10,7 +10,7 @@ use super::stream::{Fault, Stream};
 /// The header of a file chooses how much memory its decoder takes. `xz -9` needs 65 MiB.
 const MAX_MEMORY_KIB: u32 = 256 << 10;
 
-pub struct Unxz<'a> {
+pub(crate) struct Unxz<'a> {
     reader: XzReader<io::BufReader<Compressed<'a>>>,
     end: &'a Cell<Option<Fault>>,
 }
@@ -22,7 +22,7 @@ struct Compressed<'a> {
 }
 
 impl<'a> Unxz<'a> {
-    pub fn new(stream: &'a mut dyn Stream, end: &'a Cell<Option<Fault>>) -> Self {
+    pub(crate) fn new(stream: &'a mut dyn Stream, end: &'a Cell<Option<Fault>>) -> Self {
         Self { reader: XzReader::new_mem_limit(io::BufReader::new(Compressed { stream, end }), true, MAX_MEMORY_KIB), end }
     }
 }

@@ -14,8 +14,8 @@ use super::{File, Walk};
 use crate::ingest::origin::Origin;
 
 /// The supported methods.
-pub const STORED: u16 = 0;
-pub const DEFLATED: u16 = 8;
+pub(crate) const STORED: u16 = 0;
+pub(crate) const DEFLATED: u16 = 8;
 
 impl Walk<'_> {
     /// Passes on the files of a zip.

@@ -9,7 +9,7 @@ use super::zip_record::{CENTRAL, LOCAL, Record};
 use crate::ingest::origin::Origin;
 
 /// The position of the central directory.
-pub struct Directory {
+pub(crate) struct Directory {
     /// Its start.
     pub from: u64,
     /// Its end.
@@ -39,7 +39,7 @@ const COMMENT: u64 = 0xFFFF;
 const TRIES: usize = 8;
 
 /// Whether the file ends in a zip without a comment, whatever its first bytes are.
-pub fn ends_with_zip(origin: &dyn Origin, meter: &Meter) -> bool {
+pub(crate) fn ends_with_zip(origin: &dyn Origin, meter: &Meter) -> bool {
     let end = origin.size().checked_sub(END_LENGTH as u64);
     let ends = end.is_some_and(|at| read_at(origin, meter, at, END_LENGTH).starts_with(END));
     ends && Directory::find(origin, meter).is_some_and(|it| it.count > 0)
@@ -47,7 +47,7 @@ pub fn ends_with_zip(origin: &dyn Origin, meter: &Meter) -> bool {
 
 impl Directory {
     /// Searches for it from the end.
-    pub fn find(origin: &dyn Origin, meter: &Meter) -> Option<Self> {
+    pub(crate) fn find(origin: &dyn Origin, meter: &Meter) -> Option<Self> {
         let from = origin.size().saturating_sub(COMMENT + END_LENGTH as u64);
         let tail = read_at(origin, meter, from, usize::from(u16::MAX) + END_LENGTH);
         let marks = tail.windows(4).enumerate().rev().filter(|(_, mark)| *mark == END).map(|(at, _)| at);
@@ -84,7 +84,7 @@ impl Directory {
     }
 
     /// For each record, up to `max_count`, whether it overlaps an earlier one in the file. `None` if the records are invalid.
-    pub fn overlaps(&self, origin: &dyn Origin, meter: &Meter, max_count: u32) -> Option<Vec<bool>> {
+    pub(crate) fn overlaps(&self, origin: &dyn Origin, meter: &Meter, max_count: u32) -> Option<Vec<bool>> {
         let mut tap = Tap::new(origin, meter);
         tap.go(self.from);
         let mut spans = Vec::new();

@@ -8,7 +8,7 @@ use super::stream::{Stream, little_endian, read_until_full};
 use super::tap::Tap;
 
 /// A file in a zip.
-pub struct Record {
+pub(crate) struct Record {
     /// Its name, decoded.
     pub name: String,
     /// Bit 0: encrypted, 3: sizes follow the file, 6: strong encryption, 13: encrypted name.
@@ -28,16 +28,16 @@ pub struct Record {
 }
 
 /// Signature of a record in the central directory.
-pub const CENTRAL: &[u8] = b"PK\x01\x02";
+pub(crate) const CENTRAL: &[u8] = b"PK\x01\x02";
 /// Signature of the header before a file.
-pub const LOCAL: &[u8] = b"PK\x03\x04";
+pub(crate) const LOCAL: &[u8] = b"PK\x03\x04";
 
 /// Means that the actual size or offset is in the extra field.
 const ELSEWHERE: u64 = 0xFFFF_FFFF;
 
 impl Record {
     /// Parses a record of the central directory.
-    pub fn central(tap: &mut Tap<'_>) -> Option<Self> {
+    pub(crate) fn central(tap: &mut Tap<'_>) -> Option<Self> {
         let mut head = [0; 46];
         read(tap, &mut head, CENTRAL)?;
         let mut record = Self::read(tap, head.get(6..)?, little_endian(&head, 42, 4))?;
@@ -49,7 +49,7 @@ impl Record {
     }
 
     /// Parses the header before a file; the content follows.
-    pub fn local(tap: &mut Tap<'_>) -> Option<Self> {
+    pub(crate) fn local(tap: &mut Tap<'_>) -> Option<Self> {
         let mut head = [0; 30];
         read(tap, &mut head, LOCAL)?;
         let mut record = Self::read(tap, head.get(4..)?, 0)?;
@@ -58,7 +58,7 @@ impl Record {
     }
 
     /// Skips the header before a file, because the central directory has the same data.
-    pub fn pass_local(tap: &mut Tap<'_>) -> Option<()> {
+    pub(crate) fn pass_local(tap: &mut Tap<'_>) -> Option<()> {
         let mut head = [0; 30];
         read(tap, &mut head, LOCAL)?;
         skip(tap, little_endian(&head, 26, 2) + little_endian(&head, 28, 2))
@@ -92,7 +92,7 @@ impl Record {
     }
 
     /// Whether it needs a password.
-    pub fn encrypted(&self) -> bool {
+    pub(crate) fn encrypted(&self) -> bool {
         self.flags & (1 | 1 << 6 | 1 << 13) != 0
     }
 }

@@ -45,12 +45,12 @@ impl<'a> Lookahead<'a> {
     }
 
     /// Whether a line is too long to be anything but data. Formats that look ahead skip it, because reading it takes long.
-    pub fn is_data(self, at: usize) -> bool {
+    pub(crate) fn is_data(self, at: usize) -> bool {
         self.text(at).len() > DATA
     }
 
     /// A line as it appears in the text, without cleaning.
-    pub fn as_it_stands(self, at: usize) -> &'a str {
+    pub(crate) fn as_it_stands(self, at: usize) -> &'a str {
         self.lines.get(at).and_then(|line| self.raw.get(line.start - self.base..line.end - self.base)).unwrap_or_default()
     }
 
@@ -61,7 +61,7 @@ impl<'a> Lookahead<'a> {
     }
 
     /// The lines from `at` on.
-    pub fn from(self, at: usize) -> Self {
+    pub(crate) fn from(self, at: usize) -> Self {
         Self { lines: self.lines.get(at..).unwrap_or_default(), ..self }
     }
 
@@ -76,7 +76,7 @@ impl<'a> Lookahead<'a> {
     }
 
     /// Whether cleaning changed any of the first lines.
-    pub fn cleaned(self, lines: usize) -> bool {
+    pub(crate) fn cleaned(self, lines: usize) -> bool {
         self.lines.iter().take(lines).any(|line| line.clean.is_some())
     }
 }

@@ -63,7 +63,7 @@ pub(crate) fn etcd_address(report: &Report) -> Option<String> {
 }
 
 /// Notes about missing input.
-pub fn notes(report: &Report) -> Option<Card> {
+pub(crate) fn notes(report: &Report) -> Option<Card> {
     let cluster = &report.cluster;
     let scope = &cluster.scope;
     let mut captions = Vec::new();

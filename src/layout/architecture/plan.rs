@@ -4,7 +4,7 @@ use crate::layout::card::Card;
 
 /// Access to the cluster: kubectl and the address that it uses.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub(crate) struct Entry {
     pub kubectl: Card,
     pub endpoint: Card,
     /// The node whose API server is the only one behind the address; `None` if it may be any.

@@ -8,7 +8,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
 /// Sets the purpose of every edge.
-pub fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {
+pub(crate) fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {
     let Scene { parts, edges, .. } = scene;
     for edge in edges {
         let objects = |id: &PartId| parts.iter().find(|it| it.id == *id).map_or(&[][..], |it| &it.objects);

@@ -19,7 +19,7 @@ const MIN_CHIP: f32 = 135.0;
 const HEADING_HEIGHT: f32 = 18.0;
 
 /// Whether a part shows new pods. Its objects are the pods that they replace.
-pub(crate) fn is_arrival(part: &Part) -> bool {
+pub fn is_arrival(part: &Part) -> bool {
     matches!(&part.id, PartId::Group { by, .. } if by == ARRIVAL)
 }
 

@@ -29,7 +29,7 @@ pub(super) struct Backends {
 
 impl Backends {
     /// The Service whose backends are among `parts`, with the pods among them; `None` if there is none.
-    pub fn new(report: &Ranked<'_>, parts: &[PartId]) -> Option<Self> {
+    pub(crate) fn new(report: &Ranked<'_>, parts: &[PartId]) -> Option<Self> {
         let cluster = &report.cluster;
         let objects = || parts.iter().filter_map(|it| if let PartId::Pod(id) = it { Some(id) } else { None });
         let id = objects().find(|it| it.kind == Kind::Service && parts.contains(&PartId::backends(it)))?;

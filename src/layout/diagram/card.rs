@@ -58,7 +58,7 @@ pub(super) struct ObjectCard {
 
 impl ObjectCard {
     /// A card whose state is unknown.
-    pub fn new(id: PartId, name: Caption, symbol: Symbol) -> Self {
+    pub(crate) fn new(id: PartId, name: Caption, symbol: Symbol) -> Self {
         Self {
             id,
             name,
@@ -80,7 +80,7 @@ impl ObjectCard {
     }
 
     /// One card for several, with all their pods and the state of the worst. It is healthy if none has a fault and one is known to be healthy.
-    pub fn group<'a>(id: PartId, name: Caption, symbol: Symbol, members: impl IntoIterator<Item = &'a Self>) -> Self {
+    pub(crate) fn group<'a>(id: PartId, name: Caption, symbol: Symbol, members: impl IntoIterator<Item = &'a Self>) -> Self {
         let mut members: Vec<&Self> = members.into_iter().collect();
         members.sort_by_cached_key(|member| member.urgency());
         let mut card = Self::new(id, name, symbol);
@@ -110,7 +110,7 @@ impl ObjectCard {
     }
 
     /// The card for those that have no room. It counts their faults.
-    pub fn fold<'a>(id: PartId, name: Phrase, members: impl IntoIterator<Item = &'a Self>) -> Self {
+    pub(crate) fn fold<'a>(id: PartId, name: Phrase, members: impl IntoIterator<Item = &'a Self>) -> Self {
         let members: Vec<&Self> = members.into_iter().collect();
         let n = members.iter().filter(|member| member.is_faulty()).count();
         let Self { id, name, health, objects, .. } = Self::group(id, words(name), Symbol::Group, members);
@@ -119,40 +119,40 @@ impl ObjectCard {
     }
 
     /// [`Self::fold`], named by its count. `unlisted` further cards are only counted.
-    pub fn more<'a>(id: PartId, members: impl IntoIterator<Item = &'a Self>, unlisted: usize) -> Self {
+    pub(crate) fn more<'a>(id: PartId, members: impl IntoIterator<Item = &'a Self>, unlisted: usize) -> Self {
         let members: Vec<&Self> = members.into_iter().collect();
         Self::fold(id, phrase!("{n} more", "另有 {n} 个", n = members.len() + unlisted), members)
     }
 
     /// The fold for what "Faults only" hides. `area` makes its id unique.
-    pub fn without_faults<'a>(area: &str, members: impl IntoIterator<Item = &'a Self>) -> Self {
+    pub(crate) fn without_faults<'a>(area: &str, members: impl IntoIterator<Item = &'a Self>) -> Self {
         let members: Vec<&Self> = members.into_iter().collect();
         Self::fold(healthy_fold(area), phrase!("{n} without a fault", "{n} 个无故障", n = members.len()), members)
     }
 
-    pub fn is_faulty(&self) -> bool {
+    pub(crate) fn is_faulty(&self) -> bool {
         self.health >= Health::Look
     }
 
     /// Whether it should be visible even where others are folded.
-    pub fn matters(&self) -> bool {
+    pub(crate) fn matters(&self) -> bool {
         self.rank.is_some() || self.is_found || self.is_faulty()
     }
 
     /// The open incident sorts first, then what the user searches for, then other faults.
-    pub fn urgency(&self) -> (usize, bool, Reverse<Health>) {
+    pub(crate) fn urgency(&self) -> (usize, bool, Reverse<Health>) {
         (self.rank.unwrap_or(usize::MAX), !self.is_found, Reverse(self.health.max(Health::Unknown)))
     }
 
     /// Adds an object, unless the card has it.
-    pub fn list(&mut self, id: &ObjectRef) {
+    pub(crate) fn list(&mut self, id: &ObjectRef) {
         if !self.objects.contains(id) {
             self.objects.push(id.clone());
         }
     }
 
     /// Whether some of its pods are known not to be ready.
-    pub fn lacks_pods(&self) -> bool {
+    pub(crate) fn lacks_pods(&self) -> bool {
         self.count.ready + self.count.unknown < self.count.all
     }
 
@@ -190,7 +190,7 @@ impl ObjectCard {
     }
 
     /// The form that a scene stores.
-    pub fn card(&self) -> Card {
+    pub(crate) fn card(&self) -> Card {
         Card { id: self.id.clone(), captions: self.captions(), health: self.health, presence: self.presence, objects: self.objects.clone() }
     }
 }

@@ -12,13 +12,13 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
 /// Height of a chip with one line.
-pub(crate) const LOW: f32 = 32.0;
+pub const LOW: f32 = 32.0;
 /// Height of a chip with two lines.
-pub(crate) const HIGH: f32 = 46.0;
+pub const HIGH: f32 = 46.0;
 /// Font size of everything but titles.
-pub(crate) const SMALL: f32 = 12.0;
+pub const SMALL: f32 = 12.0;
 pub(super) const GAP: f32 = 8.0;
-pub(crate) const PAD: f32 = 10.0;
+pub const PAD: f32 = 10.0;
 /// Height of a band's heading.
 pub(super) const HEADING: f32 = 30.0;
 /// The distance from a band's side to its title.
@@ -26,9 +26,9 @@ const TITLE_INSET: f32 = 14.0;
 /// A band up to this height has its title beside its chips.
 pub(super) const MAX_STRIP: f32 = 56.0;
 /// Height of a namespace's heading on the cluster level.
-pub(crate) const TILE_HEADING: f32 = 30.0;
+pub const TILE_HEADING: f32 = 30.0;
 /// Height of a node's heading, which has two lines.
-pub(crate) const NODE_HEADING: f32 = 50.0;
+pub const NODE_HEADING: f32 = 50.0;
 /// Width of a heading beside the chips of its band.
 const HEADING_BESIDE: f32 = 140.0;
 /// Below this width, chips go below their heading and flows run downwards.
@@ -38,7 +38,7 @@ pub(super) fn words(phrase: Phrase) -> Caption {
     Caption::Words(phrase)
 }
 
-pub(crate) fn group(by: &str, name: &str) -> PartId {
+pub fn group(by: &str, name: &str) -> PartId {
     PartId::Group { by: by.to_owned(), name: name.to_owned() }
 }
 
@@ -110,7 +110,7 @@ pub(super) fn more_width(band: f32) -> f32 {
 }
 
 /// Where the heading of a band is. Lines go around it.
-pub(crate) fn heading_rect(band: &Part) -> Rect {
+pub fn heading_rect(band: &Part) -> Rect {
     let Rect { x, y, w, h } = band.rect;
     if matches!(band.id, PartId::Node(_)) {
         // The line to the API server comes down at the right.
@@ -127,7 +127,7 @@ pub(crate) fn heading_rect(band: &Part) -> Rect {
 }
 
 /// Where the line of a band's heading ends: at the band's side, or before a folded chip that shares the line.
-pub(crate) fn heading_end(scene: &Scene, band: &Part) -> f32 {
+pub fn heading_end(scene: &Scene, band: &Part) -> f32 {
     let line = Rect { x: band.rect.x, w: band.rect.w, ..heading_rect(band) };
     let chips = scene.parts.iter().filter(|other| matches!(other.shape, Shape::App(_) | Shape::Chip) && other.rect.overlaps(line));
     chips.map(|chip| chip.rect.x - GAP / 2.0).fold(line.right() - TITLE_INSET, f32::min)

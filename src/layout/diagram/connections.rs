@@ -173,9 +173,9 @@ const CONNECTIONS: [(End, End, Text, Text); 13] = [
 ];
 
 /// A connection of the selected component.
-pub(crate) struct Connection<'a> {
+pub struct Connection<'a> {
     /// The parts at its ends, if both are drawn.
-    pub ends: Option<(&'a Part, &'a Part)>,
+    pub(crate) ends: Option<(&'a Part, &'a Part)>,
     pub sentence: Text,
     /// What in the text shows it; `None` for general knowledge.
     pub proof: Option<Text>,
@@ -183,7 +183,7 @@ pub(crate) struct Connection<'a> {
 }
 
 /// The connections of a part; empty unless it is a component.
-pub(crate) fn connections<'a>(scene: &'a Scene, selected: &'a Part) -> Vec<Connection<'a>> {
+pub fn connections<'a>(scene: &'a Scene, selected: &'a Part) -> Vec<Connection<'a>> {
     let Some(own) = End::of(selected) else { return Vec::new() };
     let connection = |(from, to, label, sentence): (End, End, Text, Text)| {
         let other = [(from, to), (to, from)].into_iter().find(|(end, _)| *end == own)?.1;

@@ -62,7 +62,7 @@ pub(super) struct ControlPlane {
 }
 
 impl ControlPlane {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &OnNodes<'_>) -> Self {
+    pub(crate) fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &OnNodes<'_>) -> Self {
         let cluster = &report.cluster;
         let topology = &cluster.topology;
         let mut members: Vec<Machine> = topology.control_plane.iter().map(|it| Machine::new(report, focus, on_nodes, &it.node)).collect();
@@ -108,23 +108,23 @@ impl ControlPlane {
         Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, wants }
     }
 
-    pub fn strip(&self) -> &[ObjectCard] {
+    pub(crate) fn strip(&self) -> &[ObjectCard] {
         &self.strip
     }
 
     /// Whether the text shows anything about it, or the picture needs it.
-    pub fn has_facts(&self, report: &Report, focus: &Focus<'_>) -> bool {
+    pub(crate) fn has_facts(&self, report: &Report, focus: &Focus<'_>) -> bool {
         let cluster = &report.cluster;
         !self.members.is_empty() || !cluster.endpoints.is_empty() || hosting(cluster).is_some() || self.is_needed(focus)
     }
 
     /// Whether the incident leads to it. A lesson and a what-if always need it.
-    pub fn is_needed(&self, focus: &Focus<'_>) -> bool {
+    pub(crate) fn is_needed(&self, focus: &Focus<'_>) -> bool {
         self.wants.needed.is_some_and(|(_, rank)| rank < usize::MAX) || focus.targets(Site::ApiServer) || focus.request.incident.is_none()
     }
 
     /// The lines from kubectl down to the quorum, between the parts that were drawn.
-    pub fn wires(&self, scene: &Scene) -> Vec<Wire> {
+    pub(crate) fn wires(&self, scene: &Scene) -> Vec<Wire> {
         let Some(entry) = &self.entry else { return Vec::new() };
         let carries = |card: &ObjectCard| if card.health == Health::Look { Health::Ok } else { card.health };
         let mut wires = vec![Wire::new(&PartId::Kubectl, &PartId::Endpoint, entry.endpoint.health)];

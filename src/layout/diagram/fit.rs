@@ -63,7 +63,7 @@ pub(super) struct Stack<'a> {
 
 impl<'a> Stack<'a> {
     /// Fits the bands. A diagram with room to spare is laid out for a smaller room, so that it is shown enlarged.
-    pub fn new(bands: &'a [&'a dyn Band], room: Size) -> Self {
+    pub(crate) fn new(bands: &'a [&'a dyn Band], room: Size) -> Self {
         let zoom = if room.h.is_finite() { (room.w / COMFORTABLE_WIDTH).clamp(1.0, MAX_ZOOM) } else { 1.0 };
         let fitted = |zoom: f32| Self::fitted(bands, Size { w: room.w / zoom, h: room.h / zoom });
         let larger = [MAX_ZOOM, 1.15].into_iter().filter(|it| *it > zoom && room.h.is_finite() && room.w / it >= MIN_ENLARGED_WIDTH);
@@ -139,7 +139,7 @@ impl<'a> Stack<'a> {
     }
 
     /// The bands from the top of the room, and the size of the diagram.
-    pub fn draw(mut self) -> (Canvas, Size) {
+    pub(crate) fn draw(mut self) -> (Canvas, Size) {
         let used = self.height(&self.levels.clone());
         let height = if self.room.h.is_finite() { self.room.h.max(used) } else { used };
         let width = self.room.w - 2.0 * MARGIN;

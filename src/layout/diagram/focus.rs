@@ -37,7 +37,7 @@ pub(super) struct Focus<'a> {
 }
 
 impl<'a> Focus<'a> {
-    pub fn new(report: &'a Report, request: &'a DiagramRequest) -> Self {
+    pub(crate) fn new(report: &'a Report, request: &'a DiagramRequest) -> Self {
         let diagnosis = &report.diagnosis;
         let incident = request.incident.and_then(|at| diagnosis.incidents.get(at));
         let findings = incident.into_iter().flat_map(Incident::findings).take(MAX_FINDINGS).filter_map(|at| diagnosis.findings.get(at));
@@ -69,36 +69,36 @@ impl<'a> Focus<'a> {
         Self { request, incident, findings, alike, objects, found, ranks }
     }
 
-    pub fn has(&self, object: &ObjectRef) -> bool {
+    pub(crate) fn has(&self, object: &ObjectRef) -> bool {
         self.ranks.contains_key(object)
     }
 
     /// The importance of a card: 0 for the cause, `None` if the focus does not touch it.
-    pub fn rank(&self, card: &ObjectCard) -> Option<usize> {
+    pub(crate) fn rank(&self, card: &ObjectCard) -> Option<usize> {
         self.rank_of(&card.id, &card.objects)
     }
 
-    pub fn rank_of(&self, id: &PartId, objects: &[ObjectRef]) -> Option<usize> {
+    pub(crate) fn rank_of(&self, id: &PartId, objects: &[ObjectRef]) -> Option<usize> {
         let by_object = objects.iter().filter_map(|object| self.ranks.get(object)).min().copied();
         by_object.or_else(|| self.request.parts.contains(id).then_some(self.objects.len()))
     }
 
-    pub fn is_found(&self, card: &ObjectCard) -> bool {
+    pub(crate) fn is_found(&self, card: &ObjectCard) -> bool {
         self.found.iter().any(|id| card.objects.contains(id))
     }
 
     /// The large words, if this object is the cause. A cause that is absent has a card of its own.
-    pub fn words_for(&self, id: &ObjectRef) -> Option<Phrase> {
+    pub(crate) fn words_for(&self, id: &ObjectRef) -> Option<Phrase> {
         let (root, _) = self.findings.first().filter(|(root, _)| root.subject == *id && root.absent_part().is_none())?;
         root.brief().cloned()
     }
 
-    pub fn shows_only_faults(&self) -> bool {
+    pub(crate) fn shows_only_faults(&self) -> bool {
         self.is_opened(&faults_only())
     }
 
     /// Replaces the cards that do not matter by one, if the user wants to see only faults. `area` makes its id unique.
-    pub fn fold_healthy(&self, cards: &mut Vec<ObjectCard>, area: &str) {
+    pub(crate) fn fold_healthy(&self, cards: &mut Vec<ObjectCard>, area: &str) {
         if !self.shows_only_faults() {
             return;
         }
@@ -109,12 +109,12 @@ impl<'a> Focus<'a> {
     }
 
     /// Whether nothing is in focus, as in a healthy cluster.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.findings.is_empty() && self.objects.is_empty() && self.request.parts.is_empty()
     }
 
     /// Whether it is only about an incident. A lesson, a what-if and a comparison mark further nodes and pods.
-    pub fn is_plain(&self) -> bool {
+    pub(crate) fn is_plain(&self) -> bool {
         let request = self.request;
         request.incident.is_some()
             && request.namespace.is_none()
@@ -124,7 +124,7 @@ impl<'a> Focus<'a> {
     }
 
     /// A rank for a section of the nodes, if the request points at it.
-    pub fn lights(&self, wanted: Section) -> Option<usize> {
+    pub(crate) fn lights(&self, wanted: Section) -> Option<usize> {
         self.request
             .parts
             .iter()
@@ -132,24 +132,24 @@ impl<'a> Focus<'a> {
             .then_some(self.objects.len())
     }
 
-    pub fn is_about_node(&self) -> bool {
+    pub(crate) fn is_about_node(&self) -> bool {
         self.objects.first().is_some_and(|it| it.kind == Kind::Node)
     }
 
     /// Whether a finding of the incident is about a failure to reach `site`.
-    pub fn targets(&self, site: Site) -> bool {
+    pub(crate) fn targets(&self, site: Site) -> bool {
         self.findings.iter().any(|(_, place)| place.is_some_and(|it| it.target == Some(site)))
     }
 
     /// Whether one finding is about both objects, and one of them is its subject.
-    pub fn joins(&self, one: &[ObjectRef], other: &[ObjectRef]) -> bool {
+    pub(crate) fn joins(&self, one: &[ObjectRef], other: &[ObjectRef]) -> bool {
         let leads = |it: &Finding, from: &[ObjectRef], to: &[ObjectRef]| {
             from.contains(&it.subject) && it.also.iter().take(MAX_OBJECTS_PER_FINDING).any(|also| to.contains(also))
         };
         self.findings.iter().any(|(it, _)| leads(it, one, other) || leads(it, other, one))
     }
 
-    pub fn is_opened(&self, chip: &PartId) -> bool {
+    pub(crate) fn is_opened(&self, chip: &PartId) -> bool {
         self.request.opened.contains(chip)
     }
 }

@@ -35,12 +35,12 @@ const fn place(actor: Actor) -> (f32, f32, &'static str) {
     }
 }
 
-pub(crate) fn part_of(actor: Actor) -> PartId {
+pub fn part_of(actor: Actor) -> PartId {
     group("journey", &format!("{actor:?}"))
 }
 
 /// All parts, with solid arrows for the `current` steps and dotted ones for the `earlier`. A narrow picture has only the current step.
-pub(crate) fn draw(journey: &Journey, earlier: &[Hop], current: &[Hop], is_narrow: bool) -> Scene {
+pub fn draw(journey: &Journey, earlier: &[Hop], current: &[Hop], is_narrow: bool) -> Scene {
     let rect_of = |actor: Actor| match current {
         [hop] if is_narrow => {
             let y = [(hop.from, 30.0), (hop.to, 170.0)].into_iter().find(|(end, _)| *end == actor)?.1;

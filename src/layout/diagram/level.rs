@@ -12,7 +12,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Level {
+pub enum Level {
     Cluster,
     Nodes,
     /// Its name is empty if the text does not show it.
@@ -33,7 +33,7 @@ fn object_of(word: &str) -> Option<ObjectRef> {
 }
 
 /// The chip that keeps an object from being folded, because the user is searching for it.
-pub(crate) fn found_chip(id: &ObjectRef) -> PartId {
+pub fn found_chip(id: &ObjectRef) -> PartId {
     group("found", &word_of(id))
 }
 
@@ -43,7 +43,7 @@ pub(super) fn found_object(chip: &PartId) -> Option<ObjectRef> {
 }
 
 impl Level {
-    pub(crate) fn chip(&self) -> PartId {
+    pub fn chip(&self) -> PartId {
         match self {
             Self::Cluster => group("level", "cluster"),
             Self::Nodes => group("level", "nodes"),
@@ -53,7 +53,7 @@ impl Level {
         }
     }
 
-    pub(crate) fn of_chip(chip: &PartId) -> Option<Self> {
+    pub fn of_chip(chip: &PartId) -> Option<Self> {
         let PartId::Group { by, name } = chip else { return None };
         Some(match (by.as_str(), name.as_str()) {
             ("level", "cluster") | ("namespace" | "services", "+") | ("services", "-") => Self::Cluster,
@@ -70,7 +70,7 @@ impl Level {
     }
 
     /// The level on which a folded chip unfolds.
-    pub(crate) fn of_fold(chip: &PartId) -> Option<Self> {
+    pub fn of_fold(chip: &PartId) -> Option<Self> {
         let PartId::Group { by, name } = chip else { return None };
         match by.as_str() {
             "control-plane" | "nodes" => Some(Self::Nodes),
@@ -89,7 +89,7 @@ impl Level {
     }
 
     /// `None` for the generic diagram, which shows no real cluster, and for the timeline.
-    pub(crate) fn of_scene(scene: &Scene) -> Option<Self> {
+    pub fn of_scene(scene: &Scene) -> Option<Self> {
         if scene.parts.iter().any(|part| part.id == group("services", "")) || !scene.is_fitted() {
             return None;
         }
@@ -105,7 +105,7 @@ impl Level {
     }
 
     /// The level that a part of this one opens into.
-    pub(crate) fn below(&self, part: &Part) -> Option<Self> {
+    pub fn below(&self, part: &Part) -> Option<Self> {
         let level = match (&part.id, part.shape) {
             (id @ PartId::Group { .. }, Shape::Band) if part.parent.is_some() => Self::of_chip(id)?,
             (PartId::Node(_), _) => Self::Nodes,

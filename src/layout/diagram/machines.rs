@@ -61,7 +61,7 @@ pub(super) struct Machine {
 }
 
 impl Machine {
-    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &OnNodes<'_>, name: &str) -> Self {
+    pub(crate) fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &OnNodes<'_>, name: &str) -> Self {
         let (id, listed) = (ObjectRef::node(name), report.cluster.nodes.get(name));
         let member = report.cluster.topology.control_plane.iter().find(|member| member.node == name);
         let mut components = Vec::new();
@@ -97,18 +97,18 @@ impl Machine {
         Self { name: name.to_owned(), node, components, agents, pods, meters, arrivals: arrivals::cards(focus, name), rank }
     }
 
-    pub fn component(&self, role: Role) -> Option<&ObjectCard> {
+    pub(crate) fn component(&self, role: Role) -> Option<&ObjectCard> {
         self.components.iter().find(|(own, _)| *own == role).map(|(_, card)| card)
     }
 
     /// The node and its control-plane components as one chip.
-    pub fn summary(&self) -> ObjectCard {
+    pub(crate) fn summary(&self) -> ObjectCard {
         let cards = std::iter::once(&self.node).chain(self.components.iter().map(|(_, card)| card));
         ObjectCard::group(self.node.id.clone(), self.node.name.clone(), self.node.symbol, cards)
     }
 
     /// Draws the kubelet and the pods that every node has, in at most `rows` rows. Returns the lower edge.
-    pub fn draw_agents(&self, canvas: &mut Canvas, band: usize, area: Rect, rows: usize) -> f32 {
+    pub(crate) fn draw_agents(&self, canvas: &mut Canvas, band: usize, area: Rect, rows: usize) -> f32 {
         let agents = &self.agents;
         // The line from a failing kubelet leaves at its right end, so it has the row to itself.
         let is_alone = rows == 1 && agents.first().is_some_and(ObjectCard::is_faulty);
@@ -126,7 +126,7 @@ impl Machine {
     }
 
     /// Draws the requests as bars, a square for each pod, and the pods that could arrive. Returns the lower edge, with a gap.
-    pub fn draw_pods(&self, canvas: &mut Canvas, band: usize, mut area: Rect) -> f32 {
+    pub(crate) fn draw_pods(&self, canvas: &mut Canvas, band: usize, mut area: Rect) -> f32 {
         for meter in self.meters.iter().filter(|meter| meter.resource != "pods") {
             let card = Card { health: meter.health(), ..Card::new(group(meter.resource, &self.name), vec![meter.caption.clone()]) };
             canvas.add(Some(band), Rect { h: Face::LINE, ..area }, Shape::Meter { permille: meter.permille }, &card);
@@ -138,7 +138,7 @@ impl Machine {
 }
 
 /// The version without build metadata: `v1.25.16` for `v1.25.16-12+92530656e308a8`.
-pub fn short_version(version: &str) -> &str {
+pub(crate) fn short_version(version: &str) -> &str {
     version.split(['-', '+']).next().unwrap_or(version)
 }
 
@@ -156,7 +156,7 @@ pub(super) struct Machines<'a> {
 
 impl<'a> Machines<'a> {
     /// The first `max_panels` of the nodes can get a panel.
-    pub fn new(
+    pub(crate) fn new(
         report: &Ranked<'_>,
         focus: &Focus<'_>,
         on_nodes: &OnNodes<'_>,

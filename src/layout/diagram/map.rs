@@ -74,7 +74,7 @@ pub(super) struct Map {
 
 impl Map {
     /// With `is_whole`, the applications of all other namespaces are drawn too.
-    pub fn of_namespace(all: Inventory, focus: &Focus<'_>, name: &str, is_whole: bool) -> Self {
+    pub(crate) fn of_namespace(all: Inventory, focus: &Focus<'_>, name: &str, is_whole: bool) -> Self {
         let own = all.positions(&|item| item.namespace == name && is_of_application(item));
         let title = if name.is_empty() {
             phrase!("Applications", "应用")
@@ -99,7 +99,7 @@ impl Map {
 
     /// The cards `own` of a namespace on the cluster level. Other workloads keep their own place, unless these call them or a failing
     /// arrow joins them.
-    pub fn in_cluster(all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize]) -> Self {
+    pub(crate) fn in_cluster(all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize]) -> Self {
         let has = |at: usize, test: &dyn Fn(&Item) -> bool| all.items.get(at).is_some_and(|item| test(item));
         let has_own_place = |item: &Item| item.card.symbol.is_workload() && item.card.presence == Drawn::Seen;
         let own: Vec<usize> = own.iter().copied().filter(|at| has(*at, &is_of_application)).collect();
@@ -125,7 +125,7 @@ impl Map {
     }
 
     /// Puts it inside a part of the cluster level. The API server has its card in the control plane there, so its arrows lead to that.
-    pub fn inside(mut self, around: PartId) -> Self {
+    pub(crate) fn inside(mut self, around: PartId) -> Self {
         let (own, shared) = (known::peer_id(API_SERVER), PartId::Product(API_SERVER.to_owned()));
         for wire in self.wires.iter_mut().filter(|wire| wire.to == own) {
             wire.to = shared.clone();
@@ -140,11 +140,11 @@ impl Map {
         Self { around: Some(around), ..self }
     }
 
-    pub fn id(&self) -> &PartId {
+    pub(crate) fn id(&self) -> &PartId {
         &self.heading.id
     }
 
-    pub fn of_product(mut all: Inventory, focus: &Focus<'_>, id: &str) -> Option<Self> {
+    pub(crate) fn of_product(mut all: Inventory, focus: &Focus<'_>, id: &str) -> Option<Self> {
         let own = areas::parts_of(&all, id);
         let namespace = all.items.get(*own.first()?)?.namespace.clone();
         let records: Vec<_> = own.iter().filter_map(|at| all.items.get(*at)?.card.record).collect();
@@ -185,7 +185,7 @@ impl Map {
         }
     }
 
-    pub fn scene(mut self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
+    pub(crate) fn scene(mut self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
         let workloads = self.selection.items.iter().filter(|item| item.card.symbol.is_workload()).count();
         let is_workload = |at: usize| self.selection.items.get(at).is_some_and(|item| item.card.symbol.is_workload());
         if workloads > 1

@@ -23,12 +23,12 @@ use crate::model::part::PartId;
 const MAX_GROUPS: usize = 100;
 
 /// The chip that chooses a grouping.
-pub(crate) fn chip(grouping: Grouping) -> PartId {
+pub fn chip(grouping: Grouping) -> PartId {
     group("grouping", grouping.as_str())
 }
 
 /// The groupings for which the text has values. That by role is the ordinary node level.
-pub(crate) fn available(cluster: &Cluster) -> Vec<Grouping> {
+pub fn available(cluster: &Cluster) -> Vec<Grouping> {
     let has_values = |grouping: &Grouping| {
         let values: std::collections::BTreeSet<String> = cluster.nodes.keys().map(|name| value(cluster, name, *grouping)).collect();
         (2..=MAX_GROUPS).contains(&values.len())

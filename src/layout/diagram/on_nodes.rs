@@ -36,7 +36,7 @@ pub(super) struct OnNodes<'a> {
 }
 
 /// The node of a pod: from its row, else, for a static pod, from the end of its name.
-pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
+pub(crate) fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
     if pod.node.is_some() {
         return pod.node_name().map(str::to_owned);
     }
@@ -46,7 +46,7 @@ pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
 }
 
 impl<'a> OnNodes<'a> {
-    pub fn new(report: &'a Ranked<'a>, survey: &Survey) -> Self {
+    pub(crate) fn new(report: &'a Ranked<'a>, survey: &Survey) -> Self {
         let cluster = &report.cluster;
         let core = cluster.topology.control_plane.iter().flat_map(|member| member.components()).filter_map(Presence::pod).collect();
         let (mut by_name, mut nowhere) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
@@ -62,12 +62,12 @@ impl<'a> OnNodes<'a> {
     }
 
     /// Whether a pod without a known node has a card inside the nodes.
-    pub fn is_counted(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_counted(&self, pod: &Pod) -> bool {
         self.counted.values().flatten().any(|own| own.id == pod.id)
     }
 
     /// The pods of a node that have not finished, without those of the control plane.
-    pub fn pods(&self, node: &str) -> Vec<&'a Pod> {
+    pub(crate) fn pods(&self, node: &str) -> Vec<&'a Pod> {
         let mut pods: Vec<&Pod> = self.cluster.pods_on(node).chain(self.by_name.get(node).into_iter().flatten().copied()).collect();
         pods.retain(|pod| !pod.has_finished() && !self.core.contains(&pod.id));
         pods.order_by(|one, other| one.id.cmp(&other.id));
@@ -75,7 +75,7 @@ impl<'a> OnNodes<'a> {
     }
 
     /// The cards of the agents on a node, other than its kubelet.
-    pub fn agents(&self, report: &Ranked<'_>, node: &str) -> Vec<ObjectCard> {
+    pub(crate) fn agents(&self, report: &Ranked<'_>, node: &str) -> Vec<ObjectCard> {
         let mut cards = Vec::new();
         for ((_, product, _), pods) in agents_among(self.pods(node)) {
             let worst = pods.iter().rev().max_by_key(|pod| pod_health(report, pod));

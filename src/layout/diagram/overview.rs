@@ -98,7 +98,7 @@ pub(super) struct Overview {
 }
 
 impl Overview {
-    pub fn new(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, focus: &Focus<'_>) -> Self {
+    pub(crate) fn new(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, focus: &Focus<'_>) -> Self {
         let control = ControlPlane::new(report, focus, &OnNodes::new(report, survey));
         let products = areas::products(inventory);
         let owners = tile::owners(inventory, &products);
@@ -121,7 +121,7 @@ impl Overview {
         }
     }
 
-    pub fn draw(&self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
+    pub(crate) fn draw(&self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
         // The places of the roles leave the control plane no room for the words of a fault.
         let has_rows = self.map.is_some() || focus.shows_only_faults() || self.components.has_fault();
         let (mut scene, mut wires) = if has_rows { self.in_rows(focus, room) } else { self.fitted(room) };

@@ -34,7 +34,7 @@ fn example(name: &str, caption: Caption) -> Card {
 }
 
 impl PodSample {
-    pub fn new(cluster: &Cluster, node_names: &Set<String>) -> Self {
+    pub(crate) fn new(cluster: &Cluster, node_names: &Set<String>) -> Self {
         let mut names: Vec<&String> = cluster.nodes.keys().collect();
         names.order_by_key(|name| cluster.pods_on(name).next().is_none());
         let mut nodes = Vec::new();

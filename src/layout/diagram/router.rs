@@ -29,12 +29,12 @@ pub(super) struct Router {
 }
 
 impl Router {
-    pub fn new(obstacles: Vec<Rect>, size: Size) -> Self {
+    pub(crate) fn new(obstacles: Vec<Rect>, size: Size) -> Self {
         Self { obstacles, size, lines: Vec::new(), ends: Vec::new() }
     }
 
     /// Keeps lines from running along the border of an area. They may cross it.
-    pub fn avoid_border(&mut self, area: Rect) {
+    pub(crate) fn avoid_border(&mut self, area: Rect) {
         let (start, end) = (Point { x: area.x, y: area.y }, Point { x: area.right(), y: area.bottom() });
         for corner in [Point { x: start.x, y: end.y }, Point { x: end.x, y: start.y }] {
             self.lines.extend([stretch(start, corner), stretch(corner, end)]);
@@ -42,7 +42,7 @@ impl Router {
     }
 
     /// The corners of a line from the border of one rectangle to that of another; `None` if there is no route.
-    pub fn route(&mut self, from: Rect, to: Rect) -> Option<Vec<Point>> {
+    pub(crate) fn route(&mut self, from: Rect, to: Rect) -> Option<Vec<Point>> {
         let points = self.straight(from, to).or_else(|| self.search(from, to))?;
         self.lines.extend(points.iter().zip(points.iter().skip(1)).map(|(a, b)| stretch(*a, *b)));
         self.ends.extend(points.first().into_iter().chain(points.last()));
@@ -50,7 +50,7 @@ impl Router {
     }
 
     /// The direct line between two rectangles, if nothing is in its way.
-    pub fn straight(&self, from: Rect, to: Rect) -> Option<Vec<Point>> {
+    pub(crate) fn straight(&self, from: Rect, to: Rect) -> Option<Vec<Point>> {
         let (left, right) = (from.x.max(to.x), from.right().min(to.right()));
         let (top, bottom) = (from.y.max(to.y), from.bottom().min(to.bottom()));
         let (x, y) = (f32::midpoint(left, right), f32::midpoint(top, bottom));

@@ -41,12 +41,12 @@ pub(super) enum Route {
 }
 
 impl Wire {
-    pub fn new(from: &PartId, to: &PartId, health: Health) -> Self {
+    pub(crate) fn new(from: &PartId, to: &PartId, health: Health) -> Self {
         Self { from: from.clone(), to: to.clone(), health, label: None, purpose: None, route: Route::Free }
     }
 
     /// Whether it runs between these two parts, in either direction.
-    pub fn joins(&self, one: &PartId, other: &PartId) -> bool {
+    pub(crate) fn joins(&self, one: &PartId, other: &PartId) -> bool {
         self.from == *one && self.to == *other || self.from == *other && self.to == *one
     }
 }

@@ -23,18 +23,18 @@ pub(super) struct PodStates {
 
 impl PodStates {
     /// An empty table for at most `count` pods.
-    pub fn with_capacity(count: usize) -> Self {
+    pub(crate) fn with_capacity(count: usize) -> Self {
         Self { slots: vec![(0, PodState::default()); (2 * count).next_power_of_two()] }
     }
 
-    pub fn set(&mut self, pod: &Pod, state: PodState) {
+    pub(crate) fn set(&mut self, pod: &Pod, state: PodState) {
         let at = self.position(address(pod));
         if let Some(slot) = self.slots.get_mut(at) {
             *slot = (address(pod), state);
         }
     }
 
-    pub fn get(&self, pod: &Pod) -> Option<PodState> {
+    pub(crate) fn get(&self, pod: &Pod) -> Option<PodState> {
         self.slots.get(self.position(address(pod))).filter(|it| it.0 != 0).map(|it| it.1)
     }
 

@@ -19,7 +19,7 @@ pub(super) struct Gaps(pub Vec<Gap>);
 
 impl Gaps {
     /// For layers from left to right; `None` if they do not fit.
-    pub fn across(layering: &Layering, sizes: &[Size], edges: &[Edge], spacing: Spacing) -> Option<Self> {
+    pub(crate) fn across(layering: &Layering, sizes: &[Size], edges: &[Edge], spacing: Spacing) -> Option<Self> {
         let count = layering.count();
         let mut widths = vec![0.0_f32; count];
         for (size, layer) in sizes.iter().zip(&layering.of_node) {
@@ -50,7 +50,7 @@ impl Gaps {
     }
 
     /// For layers from top to bottom.
-    pub fn down(layering: &Layering, edges: &[Edge], spacing: Spacing) -> Self {
+    pub(crate) fn down(layering: &Layering, edges: &[Edge], spacing: Spacing) -> Self {
         let gap = |(lines, frame): (usize, f32)| {
             let plain = if lines > 0 { spacing.between.0 + 3.0 * lines.min(12) as f32 } else { spacing.apart };
             Gap { width: plain + frame, run: 0.0 }

@@ -32,7 +32,7 @@ pub(super) struct Layering {
 }
 
 impl Layering {
-    pub fn new(nodes: &[Node], edges: &[Edge]) -> Self {
+    pub(crate) fn new(nodes: &[Node], edges: &[Edge]) -> Self {
         let (zones, mut sorted) = (zones(nodes, edges), sorted(nodes, edges));
         sorted.order_by_key(|node| zones[*node]);
         let mut place = vec![0; nodes.len()];
@@ -73,18 +73,18 @@ impl Layering {
         Self { of_node, zones, sorted, before, singles }
     }
 
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.of_node.iter().max().map_or(0, |it| it + 1)
     }
 
     /// Empty if the zone has no node.
-    pub fn layers_of(&self, zone: Zone) -> Range<usize> {
+    pub(crate) fn layers_of(&self, zone: Zone) -> Range<usize> {
         let layers = || self.of_node.iter().zip(&self.zones).filter(|(_, own)| **own == zone).map(|(layer, _)| *layer);
         layers().min().unwrap_or(0)..layers().max().map_or(0, |last| last + 1)
     }
 
     /// Shares the nodes without edges among the layers of their zones.
-    pub fn share_singles(&mut self, nodes: &[Node]) {
+    pub(crate) fn share_singles(&mut self, nodes: &[Node]) {
         let zones = [Zone::Before, Zone::Inside, Zone::After].map(|zone| self.layers_of(zone));
         self.share_among(&zones, nodes);
     }
@@ -110,7 +110,7 @@ impl Layering {
     }
 
     /// A copy with another layer for the nodes without edges, if one of them shares its layer.
-    pub fn widened(&self, nodes: &[Node]) -> Option<Self> {
+    pub(crate) fn widened(&self, nodes: &[Node]) -> Option<Self> {
         let mut cards = vec![0; self.count()];
         for layer in &self.of_node {
             cards[*layer] += 1;
@@ -135,7 +135,7 @@ impl Layering {
     }
 
     /// A copy in which each node moves on until it finds a layer with room for it. Nodes that lead to others choose first.
-    pub fn wrapped(&self, sizes: &[Size], width: f32, gap: f32) -> Self {
+    pub(crate) fn wrapped(&self, sizes: &[Size], width: f32, gap: f32) -> Self {
         let mut is_leaf = vec![true; sizes.len()];
         self.before.iter().flatten().for_each(|it| is_leaf[*it] = false);
         let mut turns = self.sorted.clone();

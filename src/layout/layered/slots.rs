@@ -20,7 +20,7 @@ pub(super) struct Slots {
 }
 
 impl Slots {
-    pub fn new(layering: &Layering, edges: &[Edge]) -> Self {
+    pub(crate) fn new(layering: &Layering, edges: &[Edge]) -> Self {
         let of_node = &layering.of_node;
         let mut layers = vec![Vec::new(); layering.count()];
         for (node, layer) in of_node.iter().enumerate() {
@@ -65,16 +65,16 @@ impl Slots {
         Self { nodes: of_node.len(), layers, sides, routes }
     }
 
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.sides[0].len()
     }
 
     /// Whether it is a node without edges.
-    pub fn is_single(&self, slot: usize) -> bool {
+    pub(crate) fn is_single(&self, slot: usize) -> bool {
         self.sides.iter().all(|side| side[slot].is_empty())
     }
 
-    pub fn is_node(&self, slot: usize) -> bool {
+    pub(crate) fn is_node(&self, slot: usize) -> bool {
         slot < self.nodes
     }
 }

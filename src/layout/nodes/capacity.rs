@@ -10,7 +10,7 @@ use crate::model::query::node_fit::{allocatable, requested_on_node};
 
 /// A bar before layout.
 #[derive(Clone, Debug)]
-pub struct Meter {
+pub(crate) struct Meter {
     pub resource: &'static str,
     /// The fill level in thousandths.
     pub permille: u32,
@@ -19,7 +19,7 @@ pub struct Meter {
 
 impl Meter {
     /// Its health: a warning above nine tenths, broken above the capacity.
-    pub fn health(&self) -> Health {
+    pub(crate) fn health(&self) -> Health {
         match self.permille {
             ..=900 => Health::Ok,
             901..=1000 => Health::Look,
@@ -29,7 +29,7 @@ impl Meter {
 }
 
 /// The bars of a node.
-pub fn meters(report: &Ranked<'_>, node: &Node) -> Vec<Meter> {
+pub(crate) fn meters(report: &Ranked<'_>, node: &Node) -> Vec<Meter> {
     ["cpu", "memory", "pods"].into_iter().filter_map(|resource| meter(report, node, resource)).collect()
 }
 

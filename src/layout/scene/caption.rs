@@ -146,12 +146,12 @@ pub enum Caption {
 
 impl Caption {
     /// Whether it says that all pods are ready.
-    pub(crate) fn is_full_count(&self) -> bool {
+    pub fn is_full_count(&self) -> bool {
         matches!(self, Self::ReadyOf(ready, all) | Self::PodsReady(ready, all) if ready == all)
     }
 
     /// The height that it adds to a card of this width; 0 if it shares the line below the name.
-    pub(crate) fn own_height(&self, width: f32) -> f32 {
+    pub fn own_height(&self, width: f32) -> f32 {
         match self {
             Self::Reason(words) => {
                 let lines = |words: &str| Face::reason_lines(words, width).map_or(2, |lines| lines.len());

@@ -54,7 +54,7 @@ impl Head {
     /// The margin to the right of the dots.
     const DOT_MARGIN: f32 = 7.0;
 
-    pub(crate) fn height(self) -> f32 {
+    pub fn height(self) -> f32 {
         match self {
             Self::Line => Face::SMALL,
             Self::Low => HIGH,
@@ -64,17 +64,17 @@ impl Head {
     }
 
     /// Where the name begins.
-    pub(crate) fn indent(self) -> f32 {
+    pub fn indent(self) -> f32 {
         if self == Self::Tall { 54.0 } else { Face::INDENT }
     }
 
     /// The width of an em of the name.
-    pub(crate) fn em(self) -> f32 {
+    pub fn em(self) -> f32 {
         if self == Self::Tall { 14.0 * HEAVY } else { BOLD }
     }
 
     /// The distance from the card's top to the middle of its dots.
-    pub(crate) fn dot_line(self) -> f32 {
+    pub fn dot_line(self) -> f32 {
         if self == Self::Tall { 24.0 } else { 14.5 }
     }
 
@@ -84,7 +84,7 @@ impl Head {
     }
 
     /// The width that the icon and the dots take from the name.
-    pub(crate) fn beside_name(self, dots: usize) -> f32 {
+    pub fn beside_name(self, dots: usize) -> f32 {
         self.indent() + Self::dot_columns(dots) as f32 * Self::DOT_PITCH + Self::DOT_MARGIN
     }
 
@@ -98,7 +98,7 @@ impl Head {
     }
 
     /// A name in one or two lines, for a card of this width. The second line begins below a small icon.
-    pub(crate) fn title_lines(self, name: &str, width: f32, dots: usize) -> Vec<String> {
+    pub fn title_lines(self, name: &str, width: f32, dots: usize) -> Vec<String> {
         let room = (width - self.beside_name(dots)) / self.em();
         let second_room = if self == Self::Tall { room } else { (width - Face::PAD - 4.0) / BOLD };
         let mut breaks = name.rmatch_indices(if name.contains(' ') { [' '; 2] } else { ['-', '.'] }).map(|(at, _)| name.split_at(at + 1));
@@ -123,14 +123,14 @@ impl Face {
     /// The height of a card with nothing but its name.
     pub(crate) const SMALL: f32 = 28.0;
     /// The height of a line of the large words, and the width of an em in it.
-    pub(crate) const REASON_LINE: f32 = 20.0;
-    pub(crate) const REASON_EM: f32 = 16.0 * HEAVY;
+    pub const REASON_LINE: f32 = 20.0;
+    pub const REASON_EM: f32 = 16.0 * HEAVY;
     /// The height of each further line.
-    pub(crate) const LINE: f32 = 17.0;
+    pub const LINE: f32 = 17.0;
     /// Where the name begins, after the icon.
-    pub(crate) const INDENT: f32 = 32.0;
+    pub const INDENT: f32 = 32.0;
     /// The margin of the other lines.
-    pub(crate) const PAD: f32 = 11.0;
+    pub const PAD: f32 = 11.0;
     /// The height of a row.
     pub(crate) const ROW: f32 = 23.0;
 
@@ -139,13 +139,13 @@ impl Face {
     }
 
     /// A name without its first words.
-    pub(crate) fn own_name(name: &str, shared_words: u8) -> &str {
+    pub fn own_name(name: &str, shared_words: u8) -> &str {
         let shared = usize::from(shared_words);
         name.splitn(shared + 1, '-').nth(shared).unwrap_or(name)
     }
 
     /// The height of a panel above its settings.
-    pub(crate) fn panel_head(captions: &[Caption], width: f32) -> f32 {
+    pub fn panel_head(captions: &[Caption], width: f32) -> f32 {
         let second_line = if Self::wrapped_name(captions, width).is_some() { Self::LINE } else { 0.0 };
         if captions.iter().any(|caption| matches!(caption, Caption::Reason(_))) {
             return second_line + HIGH + 38.0;
@@ -154,13 +154,13 @@ impl Face {
     }
 
     /// The two lines of a panel's name, if it needs them.
-    pub(crate) fn wrapped_name(captions: &[Caption], width: f32) -> Option<[String; 2]> {
+    pub fn wrapped_name(captions: &[Caption], width: f32) -> Option<[String; 2]> {
         let Some(Caption::Name(name)) = captions.first() else { return None };
         Head::Wrapped.title_lines(name, width, 1).try_into().ok()
     }
 
     /// The large words in lines, for a card of this width. `None` if they need more than two, and must be smaller.
-    pub(crate) fn reason_lines(words: &str, width: f32) -> Option<Vec<String>> {
+    pub fn reason_lines(words: &str, width: f32) -> Option<Vec<String>> {
         let room = (width - Self::PAD - 4.0) / Self::REASON_EM;
         let lines = wrap(words, room);
         (lines.len() <= 2 && lines.iter().all(|line| ems(line.trim_end()) <= room)).then_some(lines)
@@ -203,7 +203,7 @@ pub enum Symbol {
 
 impl Symbol {
     /// The icon of a product, or of a part of the generic diagram.
-    pub(crate) fn of_product(id: &str) -> Self {
+    pub fn of_product(id: &str) -> Self {
         match id {
             "kubelet" | "runtime" => Self::Node,
             "cni" => Self::Role(Role::Cni),
@@ -218,7 +218,7 @@ impl Symbol {
     }
 
     /// Whether it runs pods.
-    pub(crate) fn is_workload(self) -> bool {
+    pub fn is_workload(self) -> bool {
         matches!(
             self,
             Self::Workload | Self::StatefulSet | Self::DaemonSet | Self::Job | Self::Database | Self::Queue | Self::Group | Self::Role(_)

@@ -17,16 +17,16 @@ const MAX_CHARS: usize = 2_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
-    pub(crate) label: Phrase,
+    pub label: Phrase,
     pub(crate) value: Phrase,
     /// Whether the open incident is about it.
-    pub(crate) is_failing: bool,
-    pub(crate) figure: Option<Figure>,
+    pub is_failing: bool,
+    pub figure: Option<Figure>,
 }
 
 /// A picture below the value of a setting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Figure {
+pub enum Figure {
     /// What is taken and what is wanted beyond that, in thousandths of a limit, and the name of that limit.
     Bar { taken: u32, wanted: u32, limit: Phrase },
     /// For each request, in the order of the log, whether it failed.
@@ -34,7 +34,7 @@ pub(crate) enum Figure {
 }
 
 impl Figure {
-    pub(crate) fn height(&self) -> f32 {
+    pub fn height(&self) -> f32 {
         if matches!(self, Self::Bar { .. }) { 40.0 } else { 25.0 }
     }
 
@@ -57,18 +57,18 @@ impl Setting {
         Self { is_failing, ..self }
     }
 
-    pub(crate) fn phrase(&self) -> Phrase {
+    pub fn phrase(&self) -> Phrase {
         Phrase { en: format!("{}: {}", self.label.en, self.value.en), zh: format!("{}：{}", self.label.zh, self.value.zh) }
     }
 
     /// Where its lines begin in a panel of this width; 0 if the label is a part of them.
-    pub(crate) fn indent(&self, width: f32) -> f32 {
+    pub fn indent(&self, width: f32) -> f32 {
         let label = ems(&self.label.en).max(ems(&self.label.zh)) * SMALL;
         if width >= MIN_TABLE_WIDTH && label + 6.0 <= LABELS { LABELS } else { 0.0 }
     }
 
     /// Breaks after separators, and inside a word only if that is longer than a line.
-    pub(crate) fn lines(&self, width: f32, lang: Lang) -> Vec<String> {
+    pub fn lines(&self, width: f32, lang: Lang) -> Vec<String> {
         let indent = self.indent(width);
         let phrase = if indent > 0.0 { self.value.clone() } else { self.phrase() };
         let text =
@@ -98,7 +98,7 @@ impl Setting {
     }
 
     /// The same in both languages.
-    pub(crate) fn height(&self, width: f32) -> f32 {
+    pub fn height(&self, width: f32) -> f32 {
         let lines = self.lines(width, Lang::En).len().max(self.lines(width, Lang::Zh).len());
         lines as f32 * Face::LINE + 6.0 + self.figure.as_ref().map_or(0.0, Figure::height)
     }

@@ -29,14 +29,14 @@ const MAX_COLUMNS: usize = 8;
 const MAX_COLUMN_CHARS: usize = 44;
 
 /// The object in a row.
-pub enum Item<'a> {
+pub(crate) enum Item<'a> {
     Pod(&'a Pod),
     Node(&'a Node),
     Other(&'a Other),
 }
 
 /// The kinds that the text shows, pods and nodes first, with how many of each.
-pub fn kinds(cluster: &Cluster) -> Vec<(Kind, u32)> {
+pub(crate) fn kinds(cluster: &Cluster) -> Vec<(Kind, u32)> {
     let mut kinds: Vec<(Kind, u32)> = Vec::new();
     for (kind, count) in [(Kind::Pod, cluster.pods.len()), (Kind::Node, cluster.nodes.len())] {
         if count > 0 {
@@ -53,7 +53,7 @@ pub fn kinds(cluster: &Cluster) -> Vec<(Kind, u32)> {
 }
 
 /// The objects of a kind.
-pub fn items<'a>(cluster: &'a Cluster, kind: &Kind) -> Vec<Item<'a>> {
+pub(crate) fn items<'a>(cluster: &'a Cluster, kind: &Kind) -> Vec<Item<'a>> {
     match kind {
         Kind::Pod => cluster.pods.values().map(Item::Pod).collect(),
         Kind::Node => cluster.nodes.values().map(Item::Node).collect(),
@@ -62,7 +62,7 @@ pub fn items<'a>(cluster: &'a Cluster, kind: &Kind) -> Vec<Item<'a>> {
 }
 
 /// The object at index `at` in the map that holds its kind.
-pub fn item<'a>(cluster: &'a Cluster, kind: &Kind, at: usize) -> Option<Item<'a>> {
+pub(crate) fn item<'a>(cluster: &'a Cluster, kind: &Kind, at: usize) -> Option<Item<'a>> {
     match kind {
         Kind::Pod => cluster.pods.nth(at).map(|(_, it)| Item::Pod(it)),
         Kind::Node => cluster.nodes.nth(at).map(|(_, it)| Item::Node(it)),
@@ -71,7 +71,7 @@ pub fn item<'a>(cluster: &'a Cluster, kind: &Kind, at: usize) -> Option<Item<'a>
 }
 
 /// The columns of a kind, as wide as their cells.
-pub fn columns(cluster: &Cluster, kind: &Kind, items: &[Item<'_>]) -> Vec<Column> {
+pub(crate) fn columns(cluster: &Cluster, kind: &Kind, items: &[Item<'_>]) -> Vec<Column> {
     let titles: Vec<String> = match kind {
         Kind::Pod => POD_COLUMNS.map(str::to_owned).to_vec(),
         Kind::Node => NODE_COLUMNS.map(str::to_owned).to_vec(),
@@ -114,7 +114,7 @@ fn generic_columns(items: &[Item<'_>]) -> Vec<String> {
 }
 
 impl Item<'_> {
-    pub fn id(&self) -> &ObjectRef {
+    pub(crate) fn id(&self) -> &ObjectRef {
         match self {
             Self::Pod(it) => &it.id,
             Self::Node(it) => &it.id,
@@ -123,7 +123,7 @@ impl Item<'_> {
     }
 
     /// The part that is selected when the user picks the row.
-    pub fn part_id(&self) -> PartId {
+    pub(crate) fn part_id(&self) -> PartId {
         match self {
             Self::Node(it) => PartId::Node(it.id.name.clone()),
             _ => PartId::Pod(self.id().clone()),
@@ -131,7 +131,7 @@ impl Item<'_> {
     }
 
     /// The health. For objects other than pods and nodes, it follows from their findings.
-    pub fn health(&self, report: &Ranked<'_>) -> Option<Health> {
+    pub(crate) fn health(&self, report: &Ranked<'_>) -> Option<Health> {
         match self {
             Self::Pod(it) => Some(pod_health(report, it)),
             Self::Node(it) => Some(node_health(report, it)),
@@ -144,12 +144,12 @@ impl Item<'_> {
     }
 
     /// The most severe finding about the object. On a tie, one with the object as its subject wins.
-    pub fn finding<'r>(&self, report: &'r Ranked<'_>) -> Option<&'r Finding> {
+    pub(crate) fn finding<'r>(&self, report: &'r Ranked<'_>) -> Option<&'r Finding> {
         report.findings_about(self.id()).max_by_key(|it| (it.severity, it.subject == *self.id()))
     }
 
     /// The cell in the column `title`.
-    pub fn cell(&self, cluster: &Cluster, title: &str) -> String {
+    pub(crate) fn cell(&self, cluster: &Cluster, title: &str) -> String {
         match (title, self) {
             ("NAME", _) => self.id().name.clone(),
             ("NAMESPACE", _) => self.id().namespace.clone().unwrap_or_default(),
@@ -160,7 +160,7 @@ impl Item<'_> {
     }
 
     /// Whether `is_match` accepts any of the object's searchable texts.
-    pub fn matches(&self, mut is_match: impl FnMut(&str) -> bool) -> bool {
+    pub(crate) fn matches(&self, mut is_match: impl FnMut(&str) -> bool) -> bool {
         let id = self.id();
         if is_match(&id.name) || id.namespace.as_deref().is_some_and(&mut is_match) {
             return true;

@@ -9,7 +9,7 @@ use crate::model::quantity::milli;
 
 /// What a cell is sorted by.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Key {
+pub(crate) enum Key {
     /// The numeric value.
     Number(i64),
     /// A rank, with text to break ties.
@@ -21,7 +21,7 @@ pub enum Key {
 
 impl Key {
     /// The key of a cell in the column `title`.
-    pub fn new(title: &str, cell: String) -> Self {
+    pub(crate) fn new(title: &str, cell: String) -> Self {
         let word = cell.split([' ', '(']).next().unwrap_or_default();
         if word.is_empty() || matches!(word, "<none>" | "<unknown>") {
             return Self::Nothing;
@@ -46,7 +46,7 @@ fn amount(word: &str) -> Option<i64> {
 }
 
 /// Sorts by key and returns the indices.
-pub fn sorted(mut keyed: Vec<(Key, usize)>, descending: bool) -> Vec<usize> {
+pub(crate) fn sorted(mut keyed: Vec<(Key, usize)>, descending: bool) -> Vec<usize> {
     keyed.order_by(|(a, _), (b, _)| match (a, b) {
         (Key::Nothing, _) | (_, Key::Nothing) => (*a == Key::Nothing).cmp(&(*b == Key::Nothing)),
         _ if descending => compare(b, a),

@@ -2,8 +2,8 @@
 //! scales, so that a picture can show both last week and the last hour.
 
 /// Length of the axis, with which the whole timeline fits a laptop's stage.
-pub const WIDTH: f32 = 580.0;
-pub const DAY: i64 = 86_400;
+pub(crate) const WIDTH: f32 = 580.0;
+pub(crate) const DAY: i64 = 86_400;
 
 /// Distances between ticks on an axis of one scale.
 const STEPS: [i64; 22] =
@@ -20,7 +20,7 @@ const MAX_SECTIONS: usize = 7;
 const MAX_TICKS: i64 = 7;
 
 /// The axis of one picture.
-pub struct Axis {
+pub(crate) struct Axis {
     /// Pairs of seconds ago and position, latest first.
     knots: Vec<(i64, f32)>,
     /// The ticks in seconds ago, latest first.
@@ -33,7 +33,7 @@ pub struct Axis {
 
 impl Axis {
     /// An axis that covers all of these times.
-    pub fn new(agos: impl Iterator<Item = i64>) -> Self {
+    pub(crate) fn new(agos: impl Iterator<Item = i64>) -> Self {
         let mut agos: Vec<i64> = agos.map(|it| it.max(0)).collect();
         agos.sort_unstable();
         let longest = agos.last().copied().unwrap_or(0).max(5);
@@ -84,7 +84,7 @@ impl Axis {
     }
 
     /// The position of a time this many seconds ago.
-    pub fn x(&self, ago: i64) -> f32 {
+    pub(crate) fn x(&self, ago: i64) -> f32 {
         for pair in self.knots.windows(2) {
             if let [(near, right), (far, left)] = pair
                 && ago <= *far

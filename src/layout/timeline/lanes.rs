@@ -25,7 +25,7 @@ use crate::report::Report;
 const MAX_LANES: usize = 60;
 
 /// A workload with its pods and revisions, or any other object, and what happened to them.
-pub struct Lane {
+pub(crate) struct Lane {
     pub id: ObjectRef,
     pub members: Vec<ObjectRef>,
     /// Each with the index of its member.
@@ -33,13 +33,13 @@ pub struct Lane {
 }
 
 impl Lane {
-    pub fn height(&self, axis: &Axis, end: Stamp) -> f32 {
+    pub(crate) fn height(&self, axis: &Axis, end: Stamp) -> f32 {
         let tracks = marks::marks(self, axis, end).iter().map(|it| it.track + 1).max().unwrap_or(1);
         (12.0 + tracks as f32 * marks::TRACK).max(40.0)
     }
 
     /// The card at its start, before layout.
-    pub fn card(&self, report: &Ranked<'_>) -> Card {
+    pub(crate) fn card(&self, report: &Ranked<'_>) -> Card {
         let id = &self.id;
         let kind = id.kind.name();
         let detail = id.namespace.as_ref().map_or_else(|| kind.to_owned(), |namespace| format!("{kind} · {namespace}"));
@@ -79,7 +79,7 @@ fn shorten_name(name: &str) -> String {
 }
 
 /// The lanes, most relevant first, and how many are left out: objects of incidents, cause before effect; then by warnings.
-pub fn lanes(report: &Report, request: &LayoutRequest) -> (Vec<Lane>, u32) {
+pub(crate) fn lanes(report: &Report, request: &LayoutRequest) -> (Vec<Lane>, u32) {
     let places = places(report);
     let mut by_workload: BTreeMap<ObjectRef, Lane> = BTreeMap::new();
     for (id, moments) in all_moments(&report.cluster).into_iter().filter(|(id, _)| is_wanted(request, id.namespace.as_deref())) {
@@ -120,7 +120,7 @@ fn places(report: &Report) -> BTreeMap<ObjectRef, usize> {
 }
 
 /// The findings of an incident, cause before effect.
-pub fn findings(report: &Report, incident: usize) -> Vec<&Finding> {
+pub(crate) fn findings(report: &Report, incident: usize) -> Vec<&Finding> {
     let Some(incident) = report.diagnosis.incidents.get(incident) else { return Vec::new() };
     incident.findings().filter_map(|index| report.diagnosis.findings.get(index)).collect()
 }

@@ -12,9 +12,9 @@ use crate::model::moment::{Grade, Moment, MomentKind};
 use crate::model::part::PartId;
 
 /// Size of a point.
-pub const SIZE: f32 = 16.0;
+pub(crate) const SIZE: f32 = 16.0;
 /// Distance between rows of marks in a lane.
-pub const TRACK: f32 = 20.0;
+pub(crate) const TRACK: f32 = 20.0;
 /// Maximum rows of time spans in a lane; further ones are merged into the last.
 const MAX_SPAN_ROWS: usize = 3;
 /// Shorter spans are drawn as points.
@@ -23,7 +23,7 @@ const MIN_SPAN_WIDTH: f32 = 20.0;
 const MAX_QUOTED_CHARS: usize = 80;
 
 /// A mark in its lane.
-pub struct Mark {
+pub(crate) struct Mark {
     /// Its left edge, from the start of the axis.
     pub x: f32,
     /// Its length; 0 for a point.
@@ -36,7 +36,7 @@ pub struct Mark {
 
 impl Mark {
     /// Its upper edge, from that of the lane.
-    pub fn y(&self) -> f32 {
+    pub(crate) fn y(&self) -> f32 {
         12.0 + self.track as f32 * TRACK
     }
 }
@@ -49,7 +49,7 @@ struct Group<'a> {
 }
 
 /// The marks in an object's lane, sorted by time.
-pub fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
+pub(crate) fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
     let place = |at: Stamp| axis.x(end.0 - at.0);
     let long = |(_, it): &&(usize, Moment)| place(it.to) - place(it.from) >= MIN_SPAN_WIDTH;
     let (mut spans, mut points): (Vec<_>, Vec<_>) = lane.moments.iter().partition(long);

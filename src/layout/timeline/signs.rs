@@ -24,7 +24,7 @@ use crate::report::Report;
 const MAX_SIGNS: usize = 4;
 
 /// The first sign of an incident.
-pub struct Sign {
+pub(crate) struct Sign {
     incident: usize,
     at: Stamp,
     headline: Phrase,
@@ -32,7 +32,7 @@ pub struct Sign {
 }
 
 /// The first signs of the worst incidents, sorted by time.
-pub fn signs(report: &Report, lanes: &[Lane]) -> Vec<Sign> {
+pub(crate) fn signs(report: &Report, lanes: &[Lane]) -> Vec<Sign> {
     let mut signs: Vec<Sign> = Vec::new();
     for (incident, details) in report.diagnosis.incidents.iter().enumerate() {
         let findings = findings(report, incident);
@@ -59,7 +59,7 @@ fn first_sign(report: &Report, lane: &Lane) -> Option<Stamp> {
 
 impl Sign {
     /// Its line, with the label on the side that has room.
-    pub fn draw(&self, canvas: &mut Canvas, axis: &Axis, end: Stamp, top: f32, bottom: f32) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, axis: &Axis, end: Stamp, top: f32, bottom: f32) {
         let x = axis.x(end.0 - self.at.0);
         let caption = |before: bool| Caption::FirstSign { headline: self.headline.clone(), before };
         let wanted = caption_ems(&caption(false)) * DETAIL;

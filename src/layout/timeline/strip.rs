@@ -11,7 +11,7 @@ use crate::explain::words::ago;
 const SHORT_SPAN_SECS: i64 = 600;
 
 /// One text for each moment. The first clock time names the zone.
-pub(crate) fn times(moments: &[KeyMoment]) -> Vec<Phrase> {
+pub fn times(moments: &[KeyMoment]) -> Vec<Phrase> {
     let stamps: Vec<Stamp> = moments.iter().filter_map(|moment| if let When::At(time) = moment.when { Some(time) } else { None }).collect();
     // Positions in `2025-11-20 03:21:30 UTC`.
     let shown = match stamps.first().zip(stamps.last()) {

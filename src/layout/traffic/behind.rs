@@ -16,7 +16,7 @@ use crate::report::Report;
 
 /// The target of a Service.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Behind<'a> {
+pub(crate) enum Behind<'a> {
     /// Another DNS name, outside of this cluster.
     Elsewhere,
     Pods(Vec<&'a Pod>),
@@ -29,7 +29,7 @@ pub enum Behind<'a> {
 }
 
 /// Pods and `EndpointSlices` indexed for look-up, built once for each picture.
-pub struct Index<'a> {
+pub(crate) struct Index<'a> {
     report: &'a Report,
     /// Each address with the index of its pod. Sorted on first use: only endpoints need it.
     by_address: OnceLock<Vec<(String, usize)>>,
@@ -38,7 +38,7 @@ pub struct Index<'a> {
 
 impl<'a> Index<'a> {
     /// Indexes a report.
-    pub fn new(report: &'a Report) -> Self {
+    pub(crate) fn new(report: &'a Report) -> Self {
         let mut res = Self { report, by_address: OnceLock::new(), slices: BTreeMap::new() };
         for it in report.cluster.others.values().filter(|it| it.id.kind == Kind::EndpointSlice) {
             let service = it.fields.get("metadata.labels.kubernetes.io/service-name").map(|it| it.value.as_str());
@@ -53,7 +53,7 @@ impl<'a> Index<'a> {
     }
 
     /// The target of a Service.
-    pub fn behind(&self, service: &Other) -> Behind<'a> {
+    pub(crate) fn behind(&self, service: &Other) -> Behind<'a> {
         if is_external_name(service) {
             return Behind::Elsewhere;
         }

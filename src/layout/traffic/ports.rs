@@ -9,7 +9,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
 /// Its own ports: `80, 53/UDP`.
-pub fn ports(it: &Other) -> Option<String> {
+pub(crate) fn ports(it: &Other) -> Option<String> {
     let all: Vec<String> = if let Some(cell) = it.column("spec.ports") {
         cell.value.split(',').map(|it| own(it).0).collect()
     } else if let Some(line) = it.label("spec.ports") {
@@ -23,7 +23,7 @@ pub fn ports(it: &Other) -> Option<String> {
 }
 
 /// The ports that it opens on every node.
-pub fn node_ports(it: &Other) -> String {
+pub(crate) fn node_ports(it: &Other) -> String {
     let of_cell = it.column("spec.ports").map(|cell| cell.value.split(',').filter_map(|it| own(it).1).collect::<Vec<_>>());
     let of_line = || {
         it.at("summary.nodePort")

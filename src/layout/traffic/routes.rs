@@ -5,7 +5,7 @@ use porthole_base::kind::Kind;
 use crate::model::cluster::Other;
 
 /// Whether objects of that kind provide access from outside.
-pub fn is_way_in(kind: &Kind) -> bool {
+pub(crate) fn is_way_in(kind: &Kind) -> bool {
     match kind {
         Kind::Ingress => true,
         Kind::Other(name) => {
@@ -19,7 +19,7 @@ pub fn is_way_in(kind: &Kind) -> bool {
 }
 
 /// The hosts that it handles.
-pub fn hosts(it: &Other) -> String {
+pub(crate) fn hosts(it: &Other) -> String {
     if let Some(cell) = it.at("spec.host") {
         return cell.value.trim_matches(['[', ']', '"']).replace("\",\"", ",").replace(',', ", ");
     }

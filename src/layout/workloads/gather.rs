@@ -17,7 +17,7 @@ use crate::model::pod::Pod;
 
 /// A workload before layout.
 #[derive(Debug)]
-pub struct Draft<'a> {
+pub(crate) struct Draft<'a> {
     /// Its kind and name, and how it is known.
     pub place: Place,
     /// The object itself, if the text shows it.
@@ -30,7 +30,7 @@ pub struct Draft<'a> {
 
 /// A ReplicaSet or Job.
 #[derive(Debug, Default)]
-pub struct Between<'a> {
+pub(crate) struct Between<'a> {
     /// The object itself, if the text shows it.
     pub listed: Option<&'a Other>,
     /// Its pods.
@@ -38,7 +38,7 @@ pub struct Between<'a> {
 }
 
 /// The workloads of a namespace, sorted by kind, then by name.
-pub type Drafts<'a> = Map<(u8, String, Option<Kind>), Draft<'a>>;
+pub(crate) type Drafts<'a> = Map<(u8, String, Option<Kind>), Draft<'a>>;
 
 /// One namespace at a time, so that its pods are still in the processor's cache when the caller reads them.
 pub(crate) fn gather_each<'a>(report: &'a Ranked<'a>) -> impl Iterator<Item = (&'a str, Drafts<'a>)> {

@@ -12,7 +12,7 @@ use crate::report::Report;
 
 /// A workload: the top-level owner, and the object between it and its pods.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub(crate) struct Place {
     /// Its kind; `None` if the owner of the pods is unknown.
     pub kind: Option<Kind>,
     pub name: String,
@@ -51,7 +51,7 @@ pub(crate) fn place_of(report: &Report, pod: &Pod) -> Place {
 }
 
 /// The workload that an object is or belongs to.
-pub fn of_object(report: &Report, namespace: Option<&str>, kind: &Kind, name: &str, presence: Drawn) -> Place {
+pub(crate) fn of_object(report: &Report, namespace: Option<&str>, kind: &Kind, name: &str, presence: Drawn) -> Place {
     let id = object_ref(kind.clone(), namespace, name);
     match report.cluster.server_of(&id) {
         Some(server) => Place::over(server.kind.clone(), &server.name, Drawn::Seen, (id.kind, name)),

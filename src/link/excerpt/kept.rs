@@ -18,7 +18,7 @@ use crate::model::writes::writes;
 use crate::report::Report;
 
 /// Lines by source and number.
-pub struct Kept {
+pub(crate) struct Kept {
     cited: BTreeSet<(u32, u32)>,
     /// Log lines, with the number of their repetitions.
     log_lines: BTreeMap<(u32, u32), u64>,
@@ -32,7 +32,7 @@ pub struct Kept {
 
 impl Kept {
     /// The lines that a report needs. `first` is the number of its first source.
-    pub fn new(report: &Report, first: u32) -> Self {
+    pub(crate) fn new(report: &Report, first: u32) -> Self {
         let place = |span: Span| (span.source.0.saturating_sub(first), span.line);
         let mut cited = Vec::new();
         let mut log_lines = Vec::new();
@@ -84,7 +84,7 @@ impl Kept {
     }
 
     /// The node on which the command above a line ran.
-    pub fn host(&self, source: u32, line: u32) -> Option<&str> {
+    pub(crate) fn host(&self, source: u32, line: u32) -> Option<&str> {
         let at = self.hosts.partition_point(|(start, _)| *start <= (source, line)).checked_sub(1)?;
         self.hosts.get(at).filter(|(start, _)| start.0 == source)?.1.as_deref()
     }
@@ -95,7 +95,7 @@ impl Kept {
     }
 
     /// Whether a finding quotes that line.
-    pub fn cites(&self, source: u32, line: u32) -> bool {
+    pub(crate) fn cites(&self, source: u32, line: u32) -> bool {
         self.cited.contains(&(source, line))
     }
 
@@ -110,7 +110,7 @@ impl Kept {
     }
 
     /// The number of repetitions of a log line; `None` if it was not recognised.
-    pub fn repetitions(&self, source: u32, line: u32) -> Option<u64> {
+    pub(crate) fn repetitions(&self, source: u32, line: u32) -> Option<u64> {
         self.log_lines.get(&(source, line)).copied()
     }
 }

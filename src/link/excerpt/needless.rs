@@ -32,7 +32,7 @@ const KEYS: &[&str] = &[
 
 /// Filters the lines of one block.
 #[derive(Default)]
-pub struct Needless {
+pub(crate) struct Needless {
     /// The indentation of the key whose content is being left out.
     below: Option<usize>,
     /// Whether the UIDs stay, because they tell an object from an earlier one with its name.
@@ -40,12 +40,12 @@ pub struct Needless {
 }
 
 impl Needless {
-    pub const fn new(keeps_uids: bool) -> Self {
+    pub(crate) const fn new(keeps_uids: bool) -> Self {
         Self { below: None, keeps_uids }
     }
 
     /// Whether the next line is to be kept. A key that is cited keeps what is below it.
-    pub fn keeps(&mut self, line: &str, is_cited: bool) -> bool {
+    pub(crate) fn keeps(&mut self, line: &str, is_cited: bool) -> bool {
         let text = scan::trim_start(line);
         let indent = line.len() - text.len();
         if let Some(below) = self.below {

@@ -4,7 +4,7 @@ use porthole_base::scan;
 
 /// The current object.
 #[derive(Default)]
-pub struct Objects {
+pub(crate) struct Objects {
     /// Each ends in a line feed.
     lines: String,
     /// Indentation and first character of its first line; `None` between objects.
@@ -17,7 +17,7 @@ pub struct Objects {
 
 impl Objects {
     /// Takes a line; `plain` if it names an object that a row replaces. Writes the lines of the previous object when a new one begins.
-    pub fn push(&mut self, line: &str, plain: bool, out: &mut dyn FnMut(&str)) {
+    pub(crate) fn push(&mut self, line: &str, plain: bool, out: &mut dyn FnMut(&str)) {
         let text = scan::trim_start(line);
         let place = (line.len() - text.len(), text.chars().next().unwrap_or_default());
         // An item of a list in JSON or YAML, or the name that begins a description.
@@ -40,7 +40,7 @@ impl Objects {
     }
 
     /// Ends the last object.
-    pub fn finish(&mut self, out: &mut dyn FnMut(&str)) {
+    pub(crate) fn finish(&mut self, out: &mut dyn FnMut(&str)) {
         if !std::mem::take(&mut self.plain) {
             scan::lines(&self.lines).for_each(out);
         }

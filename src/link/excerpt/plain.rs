@@ -20,24 +20,24 @@ const GAP: usize = 3;
 
 /// The lines that name the objects to be reduced.
 #[derive(Default)]
-pub struct Plain {
+pub(crate) struct Plain {
     /// By source and line.
     lines: BTreeSet<(u32, u32)>,
 }
 
 impl Plain {
     /// The objects of the shown cluster for which a row is enough.
-    pub fn new(report: &Report) -> Self {
+    pub(crate) fn new(report: &Report) -> Self {
         Self { lines: pods(report).flat_map(|it| &it.sightings).map(|span| (span.source.0, span.line)).collect() }
     }
 
     /// Whether a line names one of these objects.
-    pub fn names(&self, source: u32, line: u32) -> bool {
+    pub(crate) fn names(&self, source: u32, line: u32) -> bool {
         self.lines.contains(&(source, line))
     }
 
     /// A table of the reduced pods that no existing table lists.
-    pub fn rows(&self, report: &Report) -> Option<Named> {
+    pub(crate) fn rows(&self, report: &Report) -> Option<Named> {
         self.lines.first()?;
         let now = report.cluster.now.as_ref().map(|it| it.value);
         let pods = pods(report).filter(|it| !listed(report, &it.sightings)).map(|it| pod_row(it, now)).collect();

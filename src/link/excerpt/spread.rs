@@ -5,7 +5,7 @@ const INDENT: usize = 4;
 
 /// The state between two pieces.
 #[derive(Default)]
-pub struct Spread {
+pub(crate) struct Spread {
     line: String,
     depth: usize,
     quoted: bool,
@@ -16,12 +16,12 @@ pub struct Spread {
 
 impl Spread {
     /// Whether an object is still open.
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         self.depth > 0
     }
 
     /// Takes a piece and writes the completed lines.
-    pub fn push(&mut self, piece: &str, out: &mut dyn FnMut(&str)) {
+    pub(crate) fn push(&mut self, piece: &str, out: &mut dyn FnMut(&str)) {
         for c in piece.chars() {
             if self.quoted {
                 self.line.push(c);

@@ -21,7 +21,7 @@ const MAX_PASTE_LINES: u64 = 200;
 /// The objects of a longer input do not fit into a link.
 pub(in crate::link) const MAX_LINES_IN_LINK: u64 = 3_000;
 /// Each incident needs a few quotes and objects, so more than this do not fit into a link.
-pub(crate) const MAX_INCIDENTS: usize = 12;
+pub const MAX_INCIDENTS: usize = 12;
 /// About as many as a person reads.
 pub(super) const MAX_QUOTES: usize = 30;
 /// A link has about this many quotes for each line that its findings cite.

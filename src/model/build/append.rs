@@ -5,7 +5,7 @@ use crate::model::build::observed::Observation;
 
 impl Builder {
     /// Adds what another builder has read, as if its text followed the texts of this one.
-    pub(crate) fn append(&mut self, mut next: Self) {
+    pub fn append(&mut self, mut next: Self) {
         let count = |length: usize| u32::try_from(length).unwrap_or(u32::MAX);
         let parts = count(self.parts.len());
         let pods = next.seen.iter().filter_map(|it| if let Observation::Pod(pod) = &it.what { Some(&**pod) } else { None });
@@ -33,7 +33,7 @@ impl Builder {
     }
 
     /// The maximum number of distinct log messages, if it is reached.
-    pub(crate) fn reached_log_limit(&self) -> Option<usize> {
+    pub fn reached_log_limit(&self) -> Option<usize> {
         self.logs.reached_limit()
     }
 }

@@ -4,7 +4,7 @@ use std::cell::Cell;
 
 /// What is counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Resource {
+pub enum Resource {
     /// Rows, descriptions, objects and messages. An object that appears in two outputs counts twice.
     Objects,
     /// Fields of objects other than pods and nodes.
@@ -48,7 +48,7 @@ impl Resource {
     ];
 
     /// The limit for all inputs together. The largest cluster that Kubernetes supports has 5,000 nodes and 150,000 pods.
-    pub(crate) const fn limit(self) -> usize {
+    pub const fn limit(self) -> usize {
         match self {
             Self::Objects => 400_000,
             Self::Fields => 4_000_000,
@@ -64,7 +64,7 @@ impl Resource {
 
 /// An amount of each resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Amounts([usize; Resource::ALL.len()]);
+pub struct Amounts([usize; Resource::ALL.len()]);
 
 impl Default for Amounts {
     /// The limits.
@@ -75,16 +75,16 @@ impl Default for Amounts {
 
 impl Amounts {
     /// The limits, with this many bytes of memory.
-    pub(crate) fn with_memory(bytes: usize) -> Self {
+    pub fn with_memory(bytes: usize) -> Self {
         Self(Resource::ALL.map(|resource| if resource == Resource::Memory { bytes } else { resource.limit() }))
     }
 
-    pub(crate) fn of(self, resource: Resource) -> usize {
+    pub fn of(self, resource: Resource) -> usize {
         self.0.get(resource as usize).copied().unwrap_or_default()
     }
 
     /// What is left after `used`; `None` if that is more than there is.
-    pub(crate) fn minus(mut self, used: Self) -> Option<Self> {
+    pub fn minus(mut self, used: Self) -> Option<Self> {
         for (left, used) in self.0.iter_mut().zip(used.0) {
             *left = left.checked_sub(used)?;
         }
@@ -92,7 +92,7 @@ impl Amounts {
     }
 
     /// What is left beside inputs that take this many bytes of memory themselves.
-    pub(crate) fn beside(mut self, bytes: u64) -> Self {
+    pub fn beside(mut self, bytes: u64) -> Self {
         if let Some(left) = self.0.get_mut(Resource::Memory as usize) {
             *left = left.saturating_sub(usize::try_from(bytes).unwrap_or(usize::MAX));
         }
@@ -101,14 +101,14 @@ impl Amounts {
 
     /// A fraction of each amount.
     #[cfg(any(test, not(target_arch = "wasm32")))]
-    pub(crate) fn divided_by(self, divisor: usize) -> Self {
+    pub fn divided_by(self, divisor: usize) -> Self {
         Self(self.0.map(|amount| amount / divisor))
     }
 }
 
 /// What one text may still add. Once it is closed, the rest of the text is ignored.
 #[derive(Default)]
-pub(crate) struct Budget {
+pub struct Budget {
     left: Cell<Amounts>,
     exceeded: Cell<Option<Resource>>,
     is_closed: Cell<bool>,
@@ -117,12 +117,12 @@ pub(crate) struct Budget {
 }
 
 impl Budget {
-    pub(crate) fn new(left: Amounts) -> Self {
+    pub fn new(left: Amounts) -> Self {
         Self { left: Cell::new(left), ..Self::default() }
     }
 
     /// Takes an amount and returns whether it was available. If it was not, the budget is closed.
-    pub(crate) fn take(&self, resource: Resource, amount: usize) -> bool {
+    pub fn take(&self, resource: Resource, amount: usize) -> bool {
         if self.is_closed() {
             return false;
         }
@@ -137,20 +137,20 @@ impl Budget {
         true
     }
 
-    pub(crate) fn close(&self) {
+    pub fn close(&self) {
         self.is_closed.set(true);
     }
 
-    pub(crate) fn is_closed(&self) -> bool {
+    pub fn is_closed(&self) -> bool {
         self.is_closed.get()
     }
 
-    pub(crate) fn left(&self) -> Amounts {
+    pub fn left(&self) -> Amounts {
         self.left.get()
     }
 
     /// The resource that ran out.
-    pub(crate) fn exceeded(&self) -> Option<Resource> {
+    pub fn exceeded(&self) -> Option<Resource> {
         self.exceeded.get()
     }
 }

@@ -14,7 +14,7 @@ use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::unit_report::UnitReport;
 
 /// What a builder has read.
-pub(crate) struct Detached {
+pub struct Detached {
     parts: Vec<Part<ContextChange>>,
     seen: Vec<Observed>,
     logs: Logs,
@@ -36,7 +36,7 @@ struct ContextChange {
 }
 
 impl Builder {
-    pub(crate) fn detach(self) -> Detached {
+    pub fn detach(self) -> Detached {
         let Self {
             parts,
             seen,
@@ -71,7 +71,7 @@ impl Builder {
 }
 
 impl Detached {
-    pub(crate) fn attach(self) -> Builder {
+    pub fn attach(self) -> Builder {
         let Self { parts, seen, logs, cautions, specs, units, program, first_program, roots } = self;
         let mut current = Context::default();
         let mut context = |change: ContextChange| {

@@ -86,7 +86,7 @@ fn last_index(parts: usize) -> u32 {
 
 impl Logs {
     /// Adds a line.
-    pub fn add(&mut self, line: LogLine<'_>, part: u32) {
+    pub(crate) fn add(&mut self, line: LogLine<'_>, part: u32) {
         let (clock, from_journal) = std::mem::take(&mut self.next_line);
         let moment = Moment { clock, is_undated: std::mem::take(&mut self.is_next_undated), progress: self.open.progress };
         let mut values = self.next_values.take();
@@ -114,7 +114,7 @@ impl Logs {
     }
 
     /// Adds the peer that a line of the last of `parts` parts names.
-    pub fn add_peer(&mut self, of: LogOf<'_>, peer: &str, span: Span, parts: usize) {
+    pub(crate) fn add_peer(&mut self, of: LogOf<'_>, peer: &str, span: Span, parts: usize) {
         let part = last_index(parts);
         if self.calls.len() < MAX_FACTS {
             self.calls
@@ -123,33 +123,33 @@ impl Logs {
     }
 
     /// The same for the address on which the program listens.
-    pub fn add_listener(&mut self, of: LogOf<'_>, ip: Option<IpAddr>, port: u16, span: Span, parts: usize) {
+    pub(crate) fn add_listener(&mut self, of: LogOf<'_>, ip: Option<IpAddr>, port: u16, span: Span, parts: usize) {
         let part = last_index(parts);
         let pod = of.name.filter(|_| self.calls.len() < MAX_FACTS).map(|pod| ObjectRef::pod(of.namespace, pod));
         self.calls.extend(pod.map(|pod| (part, LoggedAddress::listener(pod, ip, port, span))));
     }
 
-    pub fn add_port_holder(&mut self, port: u16, process: Seen<String>, parts: usize) {
+    pub(crate) fn add_port_holder(&mut self, port: u16, process: Seen<String>, parts: usize) {
         if self.port_holders.len() < MAX_FACTS {
             self.port_holders.push((last_index(parts), (port, process)));
         }
     }
 
     /// Adds what `ls` has printed in the last part.
-    pub fn add_directory(&mut self, of: LogOf<'_>, path: &str, files: &[Seen<String>], parts: usize) {
+    pub(crate) fn add_directory(&mut self, of: LogOf<'_>, path: &str, files: &[Seen<String>], parts: usize) {
         if self.directories.len() < MAX_DIRECTORIES {
             let pod = of.name.map(|pod| ObjectRef::pod(of.namespace, pod));
             self.directories.push((last_index(parts), Directory { pod, path: path.to_owned(), files: files.to_vec() }));
         }
     }
 
-    pub fn add_running_pod(&mut self, of: LogOf<'_>, row: Span, parts: usize) {
+    pub(crate) fn add_running_pod(&mut self, of: LogOf<'_>, row: Span, parts: usize) {
         let pod = of.name.filter(|_| self.containers.len() < MAX_FACTS).map(|name| ObjectRef::pod(of.namespace, name));
         self.containers.extend(pod.map(|pod| (last_index(parts), Seen::new(pod, row))));
     }
 
     /// Adds a request that it has answered.
-    pub fn add_request(&mut self, of: LogOf<'_>, request: Request<'_>, time: Option<Clock>, line: Span, parts: usize) {
+    pub(crate) fn add_request(&mut self, of: LogOf<'_>, request: Request<'_>, time: Option<Clock>, line: Span, parts: usize) {
         let (part, pod) = (last_index(parts), of.name.unwrap_or(POD));
         self.mark(Mark::Progress((request.status < 400).into()));
         let mut recent = self.traffic.iter_mut().rev().take(RECENT_FACTS);
@@ -164,7 +164,7 @@ impl Logs {
         }
     }
 
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         match mark {
             Mark::Progress(lines) => self.open.progress = self.open.progress.wrapping_add(lines),
             Mark::Log(number) if number == self.open.number => {}
@@ -184,7 +184,7 @@ impl Logs {
     }
 
     /// Ends the log of the last part.
-    pub fn read(&mut self, log: LogRead<'_>, parts: &mut [Part]) {
+    pub(crate) fn read(&mut self, log: LogRead<'_>, parts: &mut [Part]) {
         let (end, _) = std::mem::take(&mut self.next_line);
         let part = last_index(parts.len());
         if let Some(own) = parts.last_mut() {
@@ -228,7 +228,7 @@ impl Logs {
     }
 
     /// Adds the facts of a later text, whose parts are numbered from `first_part` on.
-    pub fn append(&mut self, next: Self, first_part: u32) {
+    pub(crate) fn append(&mut self, next: Self, first_part: u32) {
         let facts = next.facts.into_iter().take(MAX_FACTS.saturating_sub(self.facts.len()));
         self.facts.extend(facts.map(|mut group| {
             group.part = group.part.saturating_add(first_part);
@@ -250,19 +250,19 @@ impl Logs {
     }
 
     /// The maximum number of facts, if it is reached.
-    pub fn reached_limit(&self) -> Option<usize> {
+    pub(crate) fn reached_limit(&self) -> Option<usize> {
         (self.facts.len() >= MAX_FACTS).then_some(MAX_FACTS)
     }
 
     /// The previous line was repeated that many times.
-    pub fn repeat_last(&mut self, times: u64) {
+    pub(crate) fn repeat_last(&mut self, times: u64) {
         if let Some(group) = self.facts.get_mut(self.last) {
             group.repeat(times);
         }
     }
 
     /// How each fact is spread over its log, sorted by first line.
-    pub fn series(&self) -> Vec<Series> {
+    pub(crate) fn series(&self) -> Vec<Series> {
         let lasted = |group: &Group| match group.series.last? {
             // The clock counts from the start of the program, so assume that the message has repeated since then.
             Clock::Uptime(secs) => Some(secs),
@@ -277,7 +277,7 @@ impl Logs {
     }
 
     /// The facts as observations.
-    pub fn take_facts(&mut self) -> impl Iterator<Item = Observed> + use<> {
+    pub(crate) fn take_facts(&mut self) -> impl Iterator<Item = Observed> + use<> {
         std::mem::take(&mut self.facts).into_iter().zip(0..).map(|(Group { part, fact, .. }, at)| Observed {
             part,
             at,

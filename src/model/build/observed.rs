@@ -53,7 +53,7 @@ pub(super) enum Observation {
 
 impl Observation {
     /// The object's id; `None` for observations that are never merged.
-    pub fn id(&self) -> Option<&ObjectRef> {
+    pub(crate) fn id(&self) -> Option<&ObjectRef> {
         match self {
             Self::Pod(it) => Some(&it.id),
             Self::Node(it) => Some(&it.id),
@@ -63,12 +63,12 @@ impl Observation {
     }
 
     /// The object that it describes, or that the event is about.
-    pub fn object(&self) -> Option<&ObjectRef> {
+    pub(crate) fn object(&self) -> Option<&ObjectRef> {
         if let Self::Event(it) = self { it.object.as_ref() } else { self.id() }
     }
 
     /// The mutable id of a namespaced object.
-    pub fn id_mut(&mut self) -> Option<&mut ObjectRef> {
+    pub(crate) fn id_mut(&mut self) -> Option<&mut ObjectRef> {
         match self {
             Self::Pod(it) => Some(&mut it.id),
             Self::Other(it) => Some(&mut it.id),
@@ -77,7 +77,7 @@ impl Observation {
     }
 
     /// The line with the object's name.
-    pub fn line(&self) -> Option<Span> {
+    pub(crate) fn line(&self) -> Option<Span> {
         match self {
             Self::Pod(pod) => pod.sightings.first().copied(),
             Self::Node(node) => node.sightings.first().copied(),
@@ -86,7 +86,7 @@ impl Observation {
         }
     }
 
-    pub fn dates(&self, versions: &Versions) -> Dates {
+    pub(crate) fn dates(&self, versions: &Versions) -> Dates {
         match self {
             Self::Pod(pod) => Dates::of_pod(pod, versions),
             Self::Node(node) => Dates::of_node(node, versions),
@@ -94,7 +94,7 @@ impl Observation {
         }
     }
 
-    pub fn is_healthy(&self) -> Option<bool> {
+    pub(crate) fn is_healthy(&self) -> Option<bool> {
         match self {
             Self::Pod(pod) => pod.is_well(),
             Self::Node(node) => node.is_ready(),
@@ -104,7 +104,7 @@ impl Observation {
     }
 
     /// Merges a newer observation of the same object and records what it changes.
-    pub fn absorb(&mut self, newer: Self, changes: &mut Vec<Change>) {
+    pub(crate) fn absorb(&mut self, newer: Self, changes: &mut Vec<Change>) {
         match (self, newer) {
             (Self::Pod(have), Self::Pod(newer)) => have.absorb(*newer, changes),
             (Self::Node(have), Self::Node(newer)) => have.absorb(*newer, changes),

@@ -57,7 +57,7 @@ const MAX_NODE_NAMES: usize = 5_000;
 #[cfg(not(target_arch = "wasm32"))]
 impl<C> Part<C> {
     /// The same part with its context in another form.
-    pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
+    pub(crate) fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
         let Self {
             first,
             text,
@@ -96,7 +96,7 @@ impl<C> Part<C> {
 }
 
 impl Part {
-    pub fn new(first: Span, context: &Context) -> Self {
+    pub(crate) fn new(first: Span, context: &Context) -> Self {
         Self {
             first,
             text: first.source,
@@ -117,32 +117,32 @@ impl Part {
     }
 
     /// What its command asks for, whichever client ran it.
-    pub fn question(&self) -> KubectlCommand {
+    pub(crate) fn question(&self) -> KubectlCommand {
         KubectlCommand { program: self.context.typed.command.program.clone(), ..KubectlCommand::clone(&self.context.asked) }
     }
 
     /// Whether both are pieces of the output of one command.
-    pub fn is_of_same_run(&self, other: &Self) -> bool {
+    pub(crate) fn is_of_same_run(&self, other: &Self) -> bool {
         !self.context.typed.text.is_empty()
             && (self.first.source, self.context.typed.line) == (other.first.source, other.context.typed.line)
     }
 
-    pub fn has_command_of(&self, other: &Self) -> bool {
+    pub(crate) fn has_command_of(&self, other: &Self) -> bool {
         self.context.command_seen && other.context.command_seen && self.question() == other.question()
     }
 
     /// What follows `kubectl logs` in its command.
-    pub fn logged_pod(&self) -> Option<&str> {
+    pub(crate) fn logged_pod(&self) -> Option<&str> {
         let command = &self.context.asked;
         command.names.first().filter(|_| self.context.command_seen && command.verb == "logs").map(String::as_str)
     }
 
-    pub fn logged_pod_id(&self) -> Option<ObjectRef> {
+    pub(crate) fn logged_pod_id(&self) -> Option<ObjectRef> {
         Some(ObjectRef::pod(self.context.namespace(), self.logged_pod()?))
     }
 
     /// Updates the latest time of the part.
-    pub fn observed(&mut self, at: Option<Stamp>, span: Span) {
+    pub(crate) fn observed(&mut self, at: Option<Stamp>, span: Span) {
         if let Some(at) = at
             && self.newest.as_ref().is_none_or(|have| have.value < at)
         {
@@ -151,21 +151,21 @@ impl Part {
     }
 
     /// The time in a field of an object's value. Also updates the latest time.
-    pub fn observed_in(&mut self, it: Object<'_>, value: Value<'_>, key: &str) -> Option<Stamp> {
+    pub(crate) fn observed_in(&mut self, it: Object<'_>, value: Value<'_>, key: &str) -> Option<Stamp> {
         let field = value.get(key)?;
         let at = Stamp::parse(field.str()?)?;
         self.observed(Some(at), it.span(field));
         Some(at)
     }
 
-    pub fn node(&mut self, name: &str) {
+    pub(crate) fn node(&mut self, name: &str) {
         if self.nodes.len() < MAX_NODE_NAMES && self.nodes.last().is_none_or(|last| last != name) {
             self.nodes.push(name.to_owned());
         }
     }
 
     /// Notes the node that a pod is on.
-    pub fn node_of(&mut self, pod: &Pod) {
+    pub(crate) fn node_of(&mut self, pod: &Pod) {
         pod.node.iter().for_each(|node| self.node(&node.value));
     }
 }
@@ -184,7 +184,7 @@ pub(super) struct Parts {
 impl Parts {
     /// A dump is known by its command or the names of its files. Saved as one file, it has a list of nodes, and logs between markers or
     /// a list of `ReplicationControllers`, which hardly anybody requests.
-    pub fn find_dumps(&mut self, seen: &[Observed]) {
+    pub(crate) fn find_dumps(&mut self, seen: &[Observed]) {
         let sources_with = |test: fn(&Part) -> bool| -> BTreeSet<_> {
             self.all.iter().filter(|part| !part.context.command_seen && test(part)).map(|part| part.first.source).collect()
         };
@@ -205,18 +205,18 @@ impl Parts {
     }
 
     /// The part with that number.
-    pub fn get(&self, part: u32) -> Option<&Part> {
+    pub(crate) fn get(&self, part: u32) -> Option<&Part> {
         self.all.get(part as usize)
     }
 
     /// When it was printed, if known.
-    pub fn printed(&self, part: u32) -> Option<Stamp> {
+    pub(crate) fn printed(&self, part: u32) -> Option<Stamp> {
         let part = self.get(part)?;
         part.context.told.as_ref().and_then(|correction| correction.at).or(part.newest.as_ref().map(|it| it.value))
     }
 
     /// The hash of its source.
-    pub fn source(&self, part: u32) -> u64 {
+    pub(crate) fn source(&self, part: u32) -> u64 {
         let source = self.get(part).map_or(0, |it| it.first.source.0 as usize);
         self.digests.get(source).copied().unwrap_or_default()
     }

@@ -22,7 +22,7 @@ pub(super) fn platform(cluster: &mut Cluster) {
 }
 
 /// `v1.25.16-12+9253` → `v1.25.16`; `None` if it is not a version.
-pub fn plain_version(text: &str) -> Option<String> {
+pub(crate) fn plain_version(text: &str) -> Option<String> {
     let digits = text.strip_prefix('v').unwrap_or(text);
     let plain: String = digits.chars().take_while(|c| c.is_ascii_digit() || *c == '.').collect();
     let parts: Vec<&str> = plain.trim_end_matches('.').split('.').collect();

@@ -19,17 +19,17 @@ const WITH_NAMESPACED_REFERENCES: [&str; 5] =
 
 /// Where a Kustomization puts the objects of a manifest.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Placement {
+pub struct Placement {
     /// The folder of the root.
     pub root: String,
     pub namespace: Option<String>,
 }
 
 /// The builders for one text: one for each root that includes it, or else a single one.
-pub(crate) struct Builders(Builder);
+pub struct Builders(Builder);
 
 impl Builders {
-    pub(crate) fn new(budget: &Rc<Budget>, placements: &[Placement]) -> Self {
+    pub fn new(budget: &Rc<Budget>, placements: &[Placement]) -> Self {
         let mut builder = Builder::with_budget(Rc::clone(budget));
         for placement in placements {
             let mut of_root = Builder::with_budget(Rc::clone(budget));
@@ -39,11 +39,11 @@ impl Builders {
         Self(builder)
     }
 
-    pub(crate) fn sink(&mut self) -> &mut dyn Sink {
+    pub fn sink(&mut self) -> &mut dyn Sink {
         if self.0.roots.is_empty() { &mut self.0 } else { self }
     }
 
-    pub(crate) fn join(self) -> Builder {
+    pub fn join(self) -> Builder {
         self.0
     }
 

@@ -15,7 +15,7 @@ pub(super) const SHARED: &str = "shared/";
 
 impl Builder {
     /// Whether a text was pasted into the page: into this one, or into that of a link's sender.
-    pub(crate) fn is_paste(&self, path: &str) -> bool {
+    pub fn is_paste(&self, path: &str) -> bool {
         is_paste(path, self.successive)
     }
 }

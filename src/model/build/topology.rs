@@ -143,7 +143,7 @@ fn converged(cluster: &Cluster, control_plane: &[String]) -> Option<bool> {
 impl Cluster {
     /// The control-plane nodes whose pods count as down, because pods on an unreachable node keep their last status. kubectl needed a
     /// quorum to list the nodes, so `NotReady` alone does not show that a majority is down.
-    pub(crate) fn silent_among<'a>(&self, members: &'a [ControlPlaneNode]) -> BTreeSet<&'a str> {
+    pub fn silent_among<'a>(&self, members: &'a [ControlPlaneNode]) -> BTreeSet<&'a str> {
         let names = members.iter().map(|member| member.node.as_str());
         let silent: BTreeSet<&str> = names.filter(|name| self.nodes.get(*name).is_some_and(|node| !node.answers())).collect();
         if 2 * silent.len() < members.len() || self.lacks_etcd_leader() { silent } else { BTreeSet::new() }

@@ -112,7 +112,7 @@ pub(crate) fn printed_names(path: &str) -> (&'static [&'static str], &'static [&
 }
 
 /// Whether a key of `Other::fields` is this API path, or one of its columns or labels.
-pub(crate) fn is_name_of(key: &str, path: &str) -> bool {
+pub fn is_name_of(key: &str, path: &str) -> bool {
     let (columns, labels) = printed_names(path);
     key == path || columns.contains(&key) || labels.contains(&key)
 }

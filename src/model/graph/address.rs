@@ -2,7 +2,7 @@
 
 /// A host with the port, if one is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Address<'a> {
+pub struct Address<'a> {
     pub host: &'a str,
     pub port: Option<u16>,
     /// The scheme of a URL; empty otherwise.
@@ -17,7 +17,7 @@ const PROBES: [&str; 6] = ["nc", "ncat", "telnet", "nslookup", "ping", "dig"];
 
 impl<'a> Address<'a> {
     /// Reads `host:port` or a URL. A word without a port is an address only if its context says so: see [`Self::host`].
-    pub(crate) fn parse(word: &'a str) -> Option<Self> {
+    pub fn parse(word: &'a str) -> Option<Self> {
         if !word.contains(':') {
             return None;
         }
@@ -35,7 +35,7 @@ impl<'a> Address<'a> {
     }
 
     /// A bare host name or IPv4 address.
-    pub(crate) fn host(word: &'a str) -> Option<Self> {
+    pub fn host(word: &'a str) -> Option<Self> {
         let is_label = |it: &str| !it.is_empty() && !it.starts_with('-') && it.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
         let is_number = word.bytes().all(|it| it.is_ascii_digit());
         let is_self = word == "localhost" || word == "0.0.0.0" || word.starts_with("127.");
@@ -43,12 +43,12 @@ impl<'a> Address<'a> {
     }
 
     /// Every `host:port` and URL in a text.
-    pub(crate) fn all_in(text: &'a str) -> impl Iterator<Item = Self> {
+    pub fn all_in(text: &'a str) -> impl Iterator<Item = Self> {
         words(text).filter_map(Self::parse)
     }
 
     /// The same with the IP addresses that have no port.
-    pub(crate) fn all_in_message(text: &'a str) -> impl Iterator<Item = Self> {
+    pub fn all_in_message(text: &'a str) -> impl Iterator<Item = Self> {
         let bare = text.split(|c: char| !c.is_ascii_digit() && c != '.').filter_map(Self::host).filter(Self::is_ip);
         Self::all_in(text).chain(bare)
     }
@@ -74,12 +74,12 @@ impl<'a> Address<'a> {
         found
     }
 
-    pub(crate) fn is_ip(&self) -> bool {
+    pub fn is_ip(&self) -> bool {
         self.host.parse::<core::net::Ipv4Addr>().is_ok()
     }
 
     /// The port that is written, else that of a web URL.
-    pub(crate) fn port_or_default(&self) -> Option<u16> {
+    pub fn port_or_default(&self) -> Option<u16> {
         self.port.or(match self.scheme {
             "http" | "ws" => Some(80),
             "https" | "wss" => Some(443),

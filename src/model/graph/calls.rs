@@ -34,7 +34,7 @@ pub(super) fn addresses(cluster: &Cluster, graph: &Graph) -> BTreeMap<String, Ob
 
 impl Graph {
     /// The pasted Service, node or pod that a host resolves to in a namespace.
-    pub(crate) fn resolve<'a>(&'a self, cluster: &'a Cluster, namespace: Option<&str>, address: &Address<'_>) -> Option<&'a ObjectRef> {
+    pub fn resolve<'a>(&'a self, cluster: &'a Cluster, namespace: Option<&str>, address: &Address<'_>) -> Option<&'a ObjectRef> {
         if address.is_ip() {
             let running = || cluster.pods_with_ip(address.host).find(|pod| !pod.has_finished());
             return self.by_ip.get(address.host).or_else(|| running().map(|pod| &pod.id));
@@ -44,13 +44,13 @@ impl Graph {
     }
 
     /// The Service or pod that a message names by its address or DNS name. The innermost error is last in the message.
-    pub(crate) fn named_in<'a>(&'a self, cluster: &'a Cluster, namespace: Option<&str>, message: &str) -> Option<&'a ObjectRef> {
+    pub fn named_in<'a>(&'a self, cluster: &'a Cluster, namespace: Option<&str>, message: &str) -> Option<&'a ObjectRef> {
         let targets: Vec<&ObjectRef> = Address::all_in_message(message).filter_map(|it| self.resolve(cluster, namespace, &it)).collect();
         targets.iter().find(|id| id.kind == Kind::Service).or(targets.iter().rfind(|id| id.kind == Kind::Pod)).copied()
     }
 
     /// The names outside the cluster that environment variables and ConfigMaps hold, or that logs connect to.
-    pub(crate) fn external_hosts(&self) -> Vec<&str> {
+    pub fn external_hosts(&self) -> Vec<&str> {
         let called = self.references().iter().filter(|it| it.relation == Relation::CallsOutside);
         let mut hosts: Vec<&str> = called.map(|it| it.wanted.name.as_str()).collect();
         for spec in self.specs() {
@@ -62,7 +62,7 @@ impl Graph {
     }
 
     /// The Service that a DNS name asks for; `None` for a name outside the cluster.
-    pub(crate) fn service_name(&self, namespace: Option<&str>, host: &str) -> Option<ObjectRef> {
+    pub fn service_name(&self, namespace: Option<&str>, host: &str) -> Option<ObjectRef> {
         let labels: Vec<&str> = host.split('.').collect();
         let is_qualified = labels.iter().skip(2).any(|it| *it == "svc");
         let own: Vec<&str> = labels.iter().copied().enumerate().take_while(|(at, it)| *at < 2 || *it != "svc").map(|(_, it)| it).collect();

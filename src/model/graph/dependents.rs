@@ -11,7 +11,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
 
 /// A call or a route that depends on a failed Service.
-pub(crate) struct Dependent<'a> {
+pub struct Dependent<'a> {
     pub reference: &'a Reference,
     /// Number of calls between its Service and the failed one.
     pub distance: usize,
@@ -19,7 +19,7 @@ pub(crate) struct Dependent<'a> {
 
 impl Graph {
     /// The calls and routes that lead to these Services, directly or through other workloads, the nearest first.
-    pub(crate) fn dependents<'a>(&'a self, services: impl IntoIterator<Item = &'a ObjectRef>) -> Vec<Dependent<'a>> {
+    pub fn dependents<'a>(&'a self, services: impl IntoIterator<Item = &'a ObjectRef>) -> Vec<Dependent<'a>> {
         let mut seen: BTreeSet<&ObjectRef> = services.into_iter().collect();
         let mut open: VecDeque<(&ObjectRef, usize)> = seen.iter().map(|id| (*id, 0)).collect();
         let mut found = Vec::new();
@@ -39,12 +39,12 @@ impl Graph {
     }
 
     /// The Services that select one of [`Self::workloads`].
-    pub(crate) fn services_of(&self, workload: &ObjectRef) -> impl Iterator<Item = &ObjectRef> + use<'_> {
+    pub fn services_of(&self, workload: &ObjectRef) -> impl Iterator<Item = &ObjectRef> + use<'_> {
         self.references_to(workload).filter(|it| it.relation == Relation::Selects && it.from.kind == Kind::Service).map(|it| &it.from)
     }
 
     /// The Services that an object is, or that select its pods.
-    pub(crate) fn services_behind<'a>(&'a self, cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a ObjectRef> {
+    pub fn services_behind<'a>(&'a self, cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a ObjectRef> {
         match id.kind {
             Kind::Service => self.spec(id).map(|it| &it.id).into_iter().collect(),
             _ => self.workload_of(cluster, id).into_iter().flat_map(|it| self.services_of(&it.id)).collect(),
@@ -52,19 +52,19 @@ impl Graph {
     }
 
     /// Whether the text shows that a Service has no ready pod.
-    pub(crate) fn is_down(&self, cluster: &Cluster, service: &ObjectRef) -> bool {
+    pub fn is_down(&self, cluster: &Cluster, service: &ObjectRef) -> bool {
         let mut pods = self.selected_pods(cluster, service).peekable();
         let none_is_ready = pods.peek().is_some() && pods.all(|pod| pod.is_ready() == Some(false));
         none_is_ready || cluster.others.get(service).is_some_and(|it| cluster.no_endpoints(it).is_some())
     }
 
     /// Whether a dump shows that the selector of a Service matches no pod. A dump has no endpoints, but it has all pods.
-    pub(crate) fn has_no_pods(&self, cluster: &Cluster, service: &ObjectRef) -> bool {
+    pub fn has_no_pods(&self, cluster: &Cluster, service: &ObjectRef) -> bool {
         !cluster.scope.dumps.is_empty() && self.selection(service).is_some() && self.selected_pods(cluster, service).next().is_none()
     }
 
     /// The hosts for which a route sends requests along this reference.
-    pub(crate) fn hosts(&self, reference: &Reference) -> Vec<&str> {
+    pub fn hosts(&self, reference: &Reference) -> Vec<&str> {
         let Some(route) = self.spec(&reference.from).filter(|_| reference.relation == Relation::Routes) else { return Vec::new() };
         let rules = route.root.select("spec.rules.*").into_iter().filter(|rule| contains(rule, &reference.field));
         let hosts =
@@ -73,7 +73,7 @@ impl Graph {
     }
 
     /// The path and the share of the requests that a route sends along a reference, as `/api 95%`. Empty if it sends all of them.
-    pub(crate) fn route_share(&self, reference: &Reference) -> String {
+    pub fn route_share(&self, reference: &Reference) -> String {
         let Some(route) = self.spec(&reference.from).filter(|_| reference.relation == Relation::Routes) else { return String::new() };
         let mut rules = route.root.select("spec.rules.*.http.paths.*").into_iter().chain(route.root.select("spec.rules|http.*"));
         let Some(rule) = rules.find(|rule| contains(rule, &reference.field)) else { return String::new() };

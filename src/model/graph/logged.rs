@@ -32,7 +32,7 @@ pub(crate) struct LoggedCall {
 
 /// A log line in which a program says where it listens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Listener {
+pub struct Listener {
     pub ip: Option<IpAddr>,
     pub port: u16,
     pub span: Span,

@@ -151,7 +151,7 @@ fn accepts_target_port(holder: &Spec) -> bool {
 
 impl Spec {
     /// The entries of a ConfigMap or Secret.
-    pub(crate) fn data_entries(&self) -> Vec<&Node> {
+    pub fn data_entries(&self) -> Vec<&Node> {
         self.root.select("data|stringData|binaryData.*")
     }
 }
@@ -161,7 +161,7 @@ fn keys_of(spec: &Spec) -> Vec<&str> {
 }
 
 /// Finds the unused counterpart of a name that leads nowhere.
-pub(crate) struct LooseEnds<'a> {
+pub struct LooseEnds<'a> {
     graph: &'a Graph,
     /// The targets of all references. Services and service accounts are recorded with the relation: a Service that is routed to may still lack its
     /// caller, and an account that a workload uses may lack its binding.
@@ -172,7 +172,7 @@ pub(crate) struct LooseEnds<'a> {
 }
 
 impl<'a> LooseEnds<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, graph: &'a Graph, references: &[Reference]) -> Self {
+    pub fn new(cluster: &'a Cluster, graph: &'a Graph, references: &[Reference]) -> Self {
         let used = references.iter().flat_map(|reference| reference.targets.iter().map(|id| usage(id, reference.relation))).collect();
         let mut by_namespace: BTreeMap<_, Vec<&Spec>> = BTreeMap::new();
         for spec in graph.specs() {
@@ -185,7 +185,7 @@ impl<'a> LooseEnds<'a> {
     }
 
     /// Like a reference, for a name that only an error shows.
-    pub(crate) fn look_up(&self, cluster: &Cluster, from: &ObjectRef, wanted: &ObjectRef) -> Option<Break> {
+    pub fn look_up(&self, cluster: &Cluster, from: &ObjectRef, wanted: &ObjectRef) -> Option<Break> {
         let relation = if wanted.kind == Kind::Service { Relation::Calls } else { Relation::Needs };
         self.explain(cluster, &Reference::new(from, relation, &Node::default(), wanted.clone()))
     }

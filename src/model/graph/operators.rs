@@ -36,7 +36,7 @@ impl Directory {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Operators {
+pub struct Operators {
     resources: Directory,
     producers: Directory,
     /// The Application of Argo CD that lists an object, with that line. With tracking by label, the object has no mark of its own.
@@ -79,12 +79,12 @@ impl Operators {
     }
 
     /// The pasted custom resource that creates an object with this name.
-    pub(crate) fn producer(&self, product: &ObjectRef) -> Option<&ObjectRef> {
+    pub fn producer(&self, product: &ObjectRef) -> Option<&ObjectRef> {
         self.producers.get(product)
     }
 
     /// The pasted Application of Argo CD that has an object among its resources.
-    pub(crate) fn application(&self, member: &ObjectRef) -> Option<&Seen<ObjectRef>> {
+    pub fn application(&self, member: &ObjectRef) -> Option<&Seen<ObjectRef>> {
         self.applications.get(member)
     }
 
@@ -169,25 +169,25 @@ fn is_typed_reference(path: &str) -> bool {
 }
 
 /// Whether the graph reads this field of a custom resource.
-pub(crate) fn is_reference(path: &str) -> bool {
+pub fn is_reference(path: &str) -> bool {
     let of_name = path.strip_suffix(".kind").or(path.strip_suffix(".namespace")).map_or(path.to_owned(), |holder| format!("{holder}.name"));
     let mut fields = NEEDS.iter().map(|row| row.fields).chain(PRODUCTS.iter().flat_map(|row| [row.fields, row.switch]));
     is_typed_reference(&of_name) || fields.any(|fields| is_field(fields, &of_name))
 }
 
 /// The kinds that can create an object of this kind.
-pub(crate) fn producer_kinds(kind: &Kind) -> impl Iterator<Item = &'static str> {
+pub fn producer_kinds(kind: &Kind) -> impl Iterator<Item = &'static str> {
     PRODUCTS.iter().filter(move |row| row.kind == kind.name() && row.from != ANY_KIND).flat_map(|row| row.from.split(' '))
 }
 
 /// The kinds in which a resource of this kind does its work.
-pub(crate) fn step_kinds(kind: &Kind) -> impl Iterator<Item = &'static str> {
+pub fn step_kinds(kind: &Kind) -> impl Iterator<Item = &'static str> {
     STEPS.iter().filter(move |(from, _)| is_among(from, kind)).flat_map(|(_, steps)| steps.split(' '))
 }
 
 impl Spec {
     /// The mark of the tool that delivers it, with the release or application that the mark names.
-    pub(crate) fn delivered_by(&self) -> Option<(&'static Mark, Seen<ObjectRef>)> {
+    pub fn delivered_by(&self) -> Option<(&'static Mark, Seen<ObjectRef>)> {
         let field = |key: &str| self.annotation(key).or_else(|| self.labels()?.get(key));
         let (mark, value) = MARKS.iter().find_map(|mark| Some((mark, field(mark.name)?)))?;
         // Argo CD writes `NAMESPACE_NAME:GROUP/KIND:…`, without the namespace for its own.

@@ -17,7 +17,7 @@ const MAX_OWNERS: usize = 8;
 
 impl Other {
     /// The kind and name of its owner, from a description or an API object.
-    pub(crate) fn owner(&self) -> Option<(Kind, &str)> {
+    pub fn owner(&self) -> Option<(Kind, &str)> {
         if let Some((kind, name)) = self.label("metadata.ownerReferences").and_then(|field| field.value.split_once('/')) {
             return Some((Kind::parse(kind), name));
         }
@@ -70,12 +70,12 @@ impl Graph {
 
 impl Cluster {
     /// The owner of an object, then the owner's owner, and so on.
-    pub(crate) fn owners<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = ObjectRef> + use<'a> {
+    pub fn owners<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = ObjectRef> + use<'a> {
         std::iter::successors(self.owner(id), |owner| self.owner(owner)).take(MAX_OWNERS)
     }
 
     /// The pasted custom resource that stands for a workload, its pods or its Services: by a reference, or else by its name.
-    pub(crate) fn server_of(&self, id: &ObjectRef) -> Option<&ObjectRef> {
+    pub fn server_of(&self, id: &ObjectRef) -> Option<&ObjectRef> {
         let operators = &self.graph.operators;
         if operators.servers.is_empty() {
             return None;
@@ -97,7 +97,7 @@ impl Cluster {
     }
 
     /// Whether a controller that works keeps a workload, or the pods of a Service, at zero replicas.
-    pub(crate) fn is_kept_idle(&self, workload: &ObjectRef) -> bool {
+    pub fn is_kept_idle(&self, workload: &ObjectRef) -> bool {
         let scalers = self
             .graph
             .references_to(workload)

@@ -12,10 +12,10 @@ use std::collections::BTreeMap;
 use porthole_base::kind::Kind;
 use porthole_base::strings::contains_word;
 
-pub(crate) use self::end::{End, Port};
+pub use self::end::{End, Port};
 use self::group::Group;
 use self::labels::required_labels;
-pub(crate) use self::rule::Miss;
+pub use self::rule::Miss;
 use crate::model::cluster::Cluster;
 use crate::model::spec::{Form, Node, Spec, is_placeholder};
 
@@ -23,14 +23,14 @@ use crate::model::spec::{Form, Node, Spec, is_placeholder};
 const MAX_CANDIDATES: usize = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Direction {
+pub enum Direction {
     Ingress,
     Egress,
 }
 
 /// What the text would have to show to decide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Doubt {
+pub enum Doubt {
     PodLabels,
     Namespace,
     NamespaceLabels,
@@ -59,7 +59,7 @@ impl From<bool> for Match {
 
 /// What the policies of one end say about a connection.
 #[derive(Clone, Debug)]
-pub(crate) enum Verdict<'a> {
+pub enum Verdict<'a> {
     /// No policy isolates the pods in this direction.
     Open,
     /// By this policy, with this rule.
@@ -70,7 +70,7 @@ pub(crate) enum Verdict<'a> {
 
 /// Why a connection is dropped.
 #[derive(Clone, Debug)]
-pub(crate) struct Block<'a> {
+pub struct Block<'a> {
     pub direction: Direction,
     /// Those that isolate the pods. Of very many, those for other peers are left out.
     pub policies: Vec<&'a Spec>,
@@ -81,7 +81,7 @@ pub(crate) struct Block<'a> {
 
 impl Direction {
     /// The rules of a policy for this direction.
-    pub(crate) fn rules(self, policy: &Spec) -> Vec<&Node> {
+    pub fn rules(self, policy: &Spec) -> Vec<&Node> {
         policy.root.select(if self == Self::Ingress { "spec.ingress.*" } else { "spec.egress.*" })
     }
 
@@ -91,7 +91,7 @@ impl Direction {
 
     /// The field that makes a policy isolate pods in this direction. Without `policyTypes`, Ingress always applies, and Egress if it has
     /// rules.
-    pub(crate) fn declared_in(self, policy: &Spec) -> Option<&Node> {
+    pub fn declared_in(self, policy: &Spec) -> Option<&Node> {
         let types = policy.root.select("spec.policyTypes.*");
         match self {
             Self::Ingress if types.is_empty() => policy.root.at("spec.podSelector").or(Some(&policy.root)),
@@ -105,14 +105,14 @@ impl Direction {
 type ByLabel<'a> = BTreeMap<Option<(&'a str, &'a str)>, Group<'a>>;
 
 /// The policies of a cluster, indexed by namespace and by one label of their selector.
-pub(crate) struct Policies<'a> {
+pub struct Policies<'a> {
     cluster: &'a Cluster,
     index: BTreeMap<Option<&'a str>, ByLabel<'a>>,
     has_other_kinds: bool,
 }
 
 impl<'a> Policies<'a> {
-    pub(crate) fn new(cluster: &'a Cluster) -> Self {
+    pub fn new(cluster: &'a Cluster) -> Self {
         let mut index: BTreeMap<Option<&'a str>, ByLabel<'a>> = BTreeMap::new();
         for policy in Self::all(cluster) {
             let by_label = index.entry(policy.namespace().filter(|it| !is_placeholder(it))).or_default();
@@ -124,17 +124,17 @@ impl<'a> Policies<'a> {
     }
 
     /// Whether an object is a network plugin's own kind of policy.
-    pub(crate) fn is_of_plugin(object: &Spec) -> bool {
+    pub fn is_of_plugin(object: &Spec) -> bool {
         object.id.kind != Kind::NetworkPolicy && contains_word(object.kind(), "networkpolic")
     }
 
     /// The policies of the Kubernetes API. Calico has a kind of the same name.
-    pub(crate) fn all(cluster: &'a Cluster) -> impl Iterator<Item = &'a Spec> {
+    pub fn all(cluster: &'a Cluster) -> impl Iterator<Item = &'a Spec> {
         cluster.graph.of_kind("NetworkPolicy").iter().filter(|it| it.id.kind == Kind::NetworkPolicy)
     }
 
     /// What the caller's policies (egress) or the callee's (ingress) say about a connection to a port of the callee's pods.
-    pub(crate) fn check(&self, direction: Direction, from: &End<'a>, to: &End<'a>, port: Port<'_>) -> Verdict<'a> {
+    pub fn check(&self, direction: Direction, from: &End<'a>, to: &End<'a>, port: Port<'_>) -> Verdict<'a> {
         let (own, peer) = if direction == Direction::Egress { (from, to) } else { (to, from) };
         // A pod cannot block access to itself.
         if own.id.is_some_and(|it| it.kind == Kind::Pod) && own.id == peer.id {
@@ -187,7 +187,7 @@ impl<'a> Policies<'a> {
     }
 
     /// Whether pods may send queries to the cluster DNS.
-    pub(crate) fn check_dns(&self, from: &End<'a>) -> Verdict<'a> {
+    pub fn check_dns(&self, from: &End<'a>) -> Verdict<'a> {
         self.check(Direction::Egress, from, &End::dns(), Port { number: Some(53), name: Some("dns"), protocol: "UDP" })
     }
 

@@ -18,7 +18,7 @@ pub(super) const LOG: &str = "log";
 
 /// A reference from an object to others.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Reference {
+pub struct Reference {
     /// The object that holds it. For a reference in a pod template, the workload.
     pub from: ObjectRef,
     pub relation: Relation,
@@ -40,7 +40,7 @@ pub(crate) struct Reference {
 
 /// What the holder of a reference does with its target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Relation {
+pub enum Relation {
     /// An Ingress, a route, a webhook or an `APIService` sends requests to a Service.
     Routes,
     /// A route attaches to a Gateway.
@@ -71,16 +71,16 @@ pub(crate) enum Relation {
 
 impl Relation {
     /// Whether a workload calls the target, by its configuration or according to its log.
-    pub(crate) fn is_call(self) -> bool {
+    pub fn is_call(self) -> bool {
         matches!(self, Self::Calls | Self::CallsOutside | Self::Connects)
     }
 
-    pub(crate) fn is_of_operator(self) -> bool {
+    pub fn is_of_operator(self) -> bool {
         matches!(self, Self::DependsOn | Self::CreatedBy | Self::Controls)
     }
 
     /// Whether a field of the holder names an object of the cluster.
-    pub(crate) fn is_declared(self) -> bool {
+    pub fn is_declared(self) -> bool {
         !matches!(self, Self::CallsOutside | Self::Connects | Self::BlockedBy) && !self.is_of_operator()
     }
 }
@@ -91,13 +91,14 @@ impl ObjectRef {
         Self::cluster_scoped(Kind::Other(HOST.to_owned()), host.to_ascii_lowercase())
     }
 
-    pub(crate) fn is_outside_host(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_outside_host(&self) -> bool {
         self.namespace.is_none() && self.kind.name() == HOST
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum State {
+pub enum State {
     Resolved,
     /// The target is not in the text, which proves nothing.
     NotPasted,
@@ -108,7 +109,7 @@ pub(crate) enum State {
 
 /// Why a reference leads nowhere.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Break {
+pub enum Break {
     /// A complete list, which begins at this line, does not have the target.
     Missing(Span),
     /// The target is not in the text, but this evident counterpart is, and nothing else refers to it.
@@ -138,7 +139,7 @@ impl Reference {
     }
 
     /// The objects at which it ends. For a misspelt name or selector, that is the evident counterpart.
-    pub(crate) fn ends(&self) -> &[ObjectRef] {
+    pub fn ends(&self) -> &[ObjectRef] {
         match &self.state {
             State::Broken(Break::NearMiss(it) | Break::OtherNamespace(it)) => slice::from_ref(it),
             _ if self.targets.is_empty() && !self.wanted.name.is_empty() => slice::from_ref(&self.wanted),
@@ -147,7 +148,7 @@ impl Reference {
     }
 
     /// What its holder does with the target, and how that is known: `calls cart:7070`.
-    pub(crate) fn purpose(&self) -> Phrase {
+    pub fn purpose(&self) -> Phrase {
         let port = self.port.as_ref().and_then(Node::literal).map(|it| format!(":{it}")).unwrap_or_default();
         let target = format!("{}{port}", self.wanted.name);
         match self.relation {
@@ -170,7 +171,7 @@ impl Reference {
     }
 
     /// Why it is broken, if it is.
-    pub(crate) fn broken(&self) -> Option<&Break> {
+    pub fn broken(&self) -> Option<&Break> {
         match &self.state {
             State::Broken(why) => Some(why),
             _ => None,

@@ -16,16 +16,16 @@ const MAX_NAME_LEN: usize = 400;
 
 impl Graph {
     /// The references from Ingresses and other routes to their Services.
-    pub(crate) fn routes(&self) -> impl Iterator<Item = &Reference> {
+    pub fn routes(&self) -> impl Iterator<Item = &Reference> {
         self.references().iter().filter(|reference| reference.relation == Relation::Routes && reference.from.namespace.is_some())
     }
 }
 
 /// The references from routes to Services, by the names that controllers give to either end: `shop-cart`, `shop/cart` and `cart.shop`.
-pub(crate) struct RouteNames<'a>(BTreeMap<String, Vec<&'a Reference>>);
+pub struct RouteNames<'a>(BTreeMap<String, Vec<&'a Reference>>);
 
 impl<'a> RouteNames<'a> {
-    pub(crate) fn new(graph: &'a Graph) -> Self {
+    pub fn new(graph: &'a Graph) -> Self {
         let mut names: BTreeMap<String, Vec<&Reference>> = BTreeMap::new();
         for reference in graph.routes() {
             for id in [&reference.from, &reference.wanted] {
@@ -39,7 +39,7 @@ impl<'a> RouteNames<'a> {
     }
 
     /// The references of the first name in a text. A port, a host or a domain may follow the name.
-    pub(crate) fn find(&self, text: &str) -> &[&'a Reference] {
+    pub fn find(&self, text: &str) -> &[&'a Reference] {
         let text = plain_name(text);
         let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '/' | '.'));
         let beginnings = |word| std::iter::successors(Some(word), |word: &&str| Some(word.rsplit_once(['-', '.', '/'])?.0));
@@ -50,7 +50,7 @@ impl<'a> RouteNames<'a> {
 /// The Service that a proxy means by the name of a backend, or else a pod of that workload. A dump has no Ingress that would show it.
 ///
 /// The name is `shop-cart-80`, `shop/cart` or `cart.shop.svc`. Traefik may put its entry point first, and ends with the host.
-pub(crate) fn backend_named<'a>(cluster: &'a Cluster, backend: &str) -> Option<&'a ObjectRef> {
+pub fn backend_named<'a>(cluster: &'a Cluster, backend: &str) -> Option<&'a ObjectRef> {
     const MAX_PARTS: usize = 12;
     let backend = plain_name(backend);
     let name = backend.split('@').next()?.rsplit('|').next().filter(|name| name.len() <= MAX_NAME_LEN)?;
@@ -83,7 +83,7 @@ fn plain_name(backend: &str) -> Cow<'_, str> {
 }
 
 /// The pod at the address to which a proxy passes the requests of a backend. A new pod of another namespace may have got that address.
-pub(crate) fn upstream_pod<'a>(cluster: &'a Cluster, flow: &Flow) -> Option<&'a ObjectRef> {
+pub fn upstream_pod<'a>(cluster: &'a Cluster, flow: &Flow) -> Option<&'a ObjectRef> {
     let ip = flow.upstream.rsplit_once(':')?.0.trim_matches(['[', ']']);
     let mut pods = cluster.pods_with_ip(ip).filter(|pod| !pod.has_finished()).map(|pod| &pod.id);
     // The pods on a node's own network share its address.

@@ -27,13 +27,13 @@ const KIND_WORDS: [&str; 20] = [
 const MAX_CHARS: usize = 253;
 
 /// Number of characters to insert, delete, replace or swap to turn one text into the other.
-pub(crate) fn edit_distance(one: &str, other: &str) -> usize {
+pub fn edit_distance(one: &str, other: &str) -> usize {
     if one.len().max(other.len()) > MAX_CHARS { usize::MAX } else { strsim::osa_distance(one, other) }
 }
 
 /// Whether two names differ only by a typo, by case and punctuation, or by words such as `svc` and `service`.
 /// Names that differ in a number, such as `db-1` and `db-2`, are those of siblings.
-pub(crate) fn is_similar(one: &str, other: &str) -> bool {
+pub fn is_similar(one: &str, other: &str) -> bool {
     let (a, b) = (stem(one), stem(other));
     let allowed = match a.len().min(b.len()) {
         0..=3 => 0,
@@ -49,7 +49,7 @@ pub(crate) fn is_similar(one: &str, other: &str) -> bool {
 }
 
 /// Whether two names share words and differ in another by more than a typo, as `db-rw` and `db-ro` do. Each then means an object of its own.
-pub(crate) fn is_sibling(one: &str, other: &str) -> bool {
+pub fn is_sibling(one: &str, other: &str) -> bool {
     // The typo may be in a word such as `config`, so the names are compared with and without those.
     differs_by_word(&words(one), &words(other)) && differs_by_word(&all_words(one), &all_words(other))
 }
@@ -77,12 +77,12 @@ fn digits(name: &str) -> String {
 }
 
 /// The nearest of the names for which `name` may be a typo.
-pub(crate) fn closest<'a>(name: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest<'a>(name: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     names.into_iter().filter(|it| is_similar(name, it) && !is_sibling(name, it)).min_by_key(|it| edit_distance(name, it))
 }
 
 /// The words of a name in lower case, without those for kinds unless it has no others.
-pub(crate) fn words(name: &str) -> Vec<String> {
+pub fn words(name: &str) -> Vec<String> {
     let all = all_words(name);
     let own: Vec<String> = all.iter().filter(|it| !KIND_WORDS.contains(&it.as_str())).cloned().collect();
     if own.is_empty() { all } else { own }

@@ -19,7 +19,7 @@ const ROLE_WORDS: [&str; 7] = ["admission", "apiserver", "controller", "manager"
 const SERVERS: [Kind; 3] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet];
 
 /// What answers the requests to a Service.
-pub(crate) struct Backends<'a> {
+pub struct Backends<'a> {
     /// The pods that should run.
     pub pods: Vec<&'a Pod>,
     /// Their workloads, and those that have no pod. A guessed workload need not exist.
@@ -28,7 +28,7 @@ pub(crate) struct Backends<'a> {
 }
 
 /// What a Service selects; or else what has its name, unless the labels rule that out. The Service need not be in the text.
-pub(crate) fn backends<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Backends<'a> {
+pub fn backends<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Backends<'a> {
     let graph = &cluster.graph;
     let mut pods: Vec<&Pod> = graph.selected_pods(cluster, service).collect();
     let mut workloads = Vec::new();
@@ -52,7 +52,7 @@ pub(crate) fn backends<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Backend
 }
 
 /// How it is known that a pod or controller is behind a Service; `None` if it is not.
-pub(crate) fn serves(cluster: &Cluster, id: &ObjectRef, service: &ObjectRef) -> Option<Basis> {
+pub fn serves(cluster: &Cluster, id: &ObjectRef, service: &ObjectRef) -> Option<Basis> {
     if id.namespace != service.namespace {
         return None;
     }

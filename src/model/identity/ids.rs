@@ -4,7 +4,7 @@
 const MIN_ID_LEN: usize = 6;
 
 /// The name with `*` for each id; `None` if it has none. Its first word is never one.
-pub(crate) fn without_ids(name: &str) -> Option<String> {
+pub fn without_ids(name: &str) -> Option<String> {
     let words: Vec<&str> = name.split('-').collect();
     let (first, rest) = words.split_first()?;
     let mut kept = vec![*first];

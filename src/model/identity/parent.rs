@@ -9,7 +9,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Parent<'a> {
+pub struct Parent<'a> {
     /// `None` if the name shows only that some controller generated it.
     pub kind: Option<Kind>,
     pub name: &'a str,
@@ -17,7 +17,7 @@ pub(crate) struct Parent<'a> {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum KnownBy {
+pub enum KnownBy {
     Reference,
     /// A template hash or a scheduled minute in the pod's name, which only that controller writes.
     Suffix,
@@ -27,7 +27,7 @@ pub(crate) enum KnownBy {
 }
 
 /// `None` for a bare pod.
-pub(crate) fn parent_of<'a>(cluster: &'a Cluster, pod: &'a Pod) -> Option<Parent<'a>> {
+pub fn parent_of<'a>(cluster: &'a Cluster, pod: &'a Pod) -> Option<Parent<'a>> {
     match &pod.owner {
         Some(owner) => Some(Parent { kind: Some(owner.value.kind.clone()), name: &owner.value.name, known_by: KnownBy::Reference }),
         None => parent_by_name(cluster, &pod.id),
@@ -76,7 +76,7 @@ fn of_cut_name<'a>(cluster: &'a Cluster, pod: &ObjectRef, stem: &'a str) -> Pare
 }
 
 /// Whether two pods evidently have the same parent, so that it need be found only once.
-pub(crate) fn are_siblings(one: &Pod, other: &Pod) -> bool {
+pub fn are_siblings(one: &Pod, other: &Pod) -> bool {
     if let Some((own, its)) = one.owner.as_ref().zip(other.owner.as_ref()) {
         return own.value == its.value && own.value.kind != Kind::Node;
     }

@@ -11,7 +11,7 @@ use crate::model::query::storage::driver_name_parts;
 use crate::model::recognise::recognise;
 
 /// The role of a pod or workload in the cluster, also if it has no pod in the text. A Lease has the role of its holder.
-pub(crate) fn role_of(cluster: &Cluster, id: &ObjectRef) -> Option<(Role, Basis)> {
+pub fn role_of(cluster: &Cluster, id: &ObjectRef) -> Option<(Role, Basis)> {
     let (role, certainty) = match cluster.pods.get(id) {
         Some(pod) => pod.component.as_ref().map(|component| (component.role, component.certainty))?,
         None if runs_pods(&id.kind) || id.kind == Kind::Lease => {
@@ -23,7 +23,7 @@ pub(crate) fn role_of(cluster: &Cluster, id: &ObjectRef) -> Option<(Role, Basis)
 }
 
 /// Whether pods send their DNS queries to this Service. Distributions rename it, but keep its label or its DNS server.
-pub(crate) fn is_dns_service(cluster: &Cluster, id: &ObjectRef) -> bool {
+pub fn is_dns_service(cluster: &Cluster, id: &ObjectRef) -> bool {
     if id.kind != Kind::Service || !matches!(id.namespace.as_deref(), Some("kube-system" | "openshift-dns")) {
         return false;
     }
@@ -35,13 +35,13 @@ pub(crate) fn is_dns_service(cluster: &Cluster, id: &ObjectRef) -> bool {
 
 /// The two parts of a storage driver.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum DriverPart {
+pub enum DriverPart {
     Provisioner,
     NodePlugin,
 }
 
 /// Which part of a storage driver a pod or workload is. This is always a guess, because no object references a driver to its pods.
-pub(crate) fn driver_part(id: &ObjectRef, driver: &str) -> Option<DriverPart> {
+pub fn driver_part(id: &ObjectRef, driver: &str) -> Option<DriverPart> {
     let is_in = |name: &str| driver_name_parts(driver).iter().any(|word| name.contains(word));
     if id.name.contains("provisioner") || id.name.contains("controller") {
         return (is_in(&id.name) || id.namespace.as_deref().is_some_and(is_in)).then_some(DriverPart::Provisioner);

@@ -8,12 +8,12 @@ use crate::model::recognise::{base_name, images_of};
 
 /// The names of products, as a word of an image or a workload has them.
 #[rustfmt::skip]
-pub(crate) const DATABASES: &[&str] = &[
+pub const DATABASES: &[&str] = &[
     "cache", "cassandra", "clickhouse", "cockroach", "cockroachdb", "couchdb", "database", "db", "elasticsearch", "etcd", "influxdb", "mariadb",
     "memcached", "minio", "mongo", "mongodb", "mssql", "mysql", "neo4j", "opensearch", "pg", "postgis", "postgres", "postgresql", "redis",
     "valkey", "zookeeper",
 ];
-pub(crate) const QUEUES: [&str; 8] = ["activemq", "kafka", "mosquitto", "nats", "pulsar", "queue", "rabbitmq", "redpanda"];
+pub const QUEUES: [&str; 8] = ["activemq", "kafka", "mosquitto", "nats", "pulsar", "queue", "rabbitmq", "redpanda"];
 
 /// How the words begin that name a tool, a client or a standby of a store.
 #[rustfmt::skip]
@@ -25,7 +25,7 @@ const BESIDE_STORES: &[&str] = &[
 
 impl Pod {
     /// Whether it runs a data store. Its image decides, and without one the words of its workload's name.
-    pub(crate) fn is_data_store(&self) -> bool {
+    pub fn is_data_store(&self) -> bool {
         let workload = WorkloadId::of(&self.id);
         let is_task = self.has_finished() || matches!(workload.kind(), Some(Kind::Job | Kind::CronJob));
         if is_task || self.component.as_ref().is_some_and(|component| component.role.is_core()) {
@@ -39,7 +39,7 @@ impl Pod {
 }
 
 /// Whether no word after a store's name makes it something else; `None` if it has no such name. `web-db` is a store, and `db-web` is not.
-pub(crate) fn names_store(name: &str) -> Option<bool> {
+pub fn names_store(name: &str) -> Option<bool> {
     let is_store = |word: &str| {
         let word = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
         DATABASES.contains(&word) || QUEUES.contains(&word)

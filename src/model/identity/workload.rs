@@ -16,7 +16,7 @@ const MIN_RUN_DIGITS: usize = 8;
 /// A workload, or any other object that outlasts the pods, revisions, runs or endpoints that stand for it.
 /// Equal names of different kinds are different workloads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct WorkloadId<'a> {
+pub struct WorkloadId<'a> {
     namespace: Option<&'a str>,
     name: &'a str,
     /// `None` if a pod's name shows only that a controller has added five random characters, as a DaemonSet or a Job does.
@@ -25,7 +25,7 @@ pub(crate) struct WorkloadId<'a> {
 
 impl<'a> WorkloadId<'a> {
     /// By the object's name alone. A pod with a fixed name, such as `db-0`, stands for itself, because it is replaced under that name.
-    pub(crate) fn of(id: &'a ObjectRef) -> Self {
+    pub fn of(id: &'a ObjectRef) -> Self {
         let without_hash = without_generated(&id.name, false);
         let (kind, name) = match id.kind {
             Kind::Pod => by_pod_name(&id.name),
@@ -39,12 +39,12 @@ impl<'a> WorkloadId<'a> {
     }
 
     /// [`Self::of`], with the kind that a pod's owner gives where its name leaves that open.
-    pub(crate) fn in_cluster(cluster: &'a Cluster, id: &'a ObjectRef) -> Self {
+    pub fn in_cluster(cluster: &'a Cluster, id: &'a ObjectRef) -> Self {
         cluster.pods.get(id).map_or_else(|| Self::of(id), Self::with_owner_kind)
     }
 
     /// The workload of which a pod is a replica or a run. A static pod and a step of a workflow stand for themselves.
-    pub(crate) fn of_replica(pod: &'a Pod) -> Self {
+    pub fn of_replica(pod: &'a Pod) -> Self {
         let namespace = pod.id.namespace.as_deref();
         match pod.owner.as_ref().map(|owner| &owner.value) {
             Some(owner) if makes_equal(owner) => Self { namespace, ..Self::of(owner) },
@@ -54,7 +54,7 @@ impl<'a> WorkloadId<'a> {
     }
 
     /// Also joins pods that may not be replicas: those of any owner, and `db-0` with `db-1`. A diagnosis must not assume that they are equal.
-    pub(crate) fn around(pod: &'a Pod) -> Self {
+    pub fn around(pod: &'a Pod) -> Self {
         let namespace = pod.id.namespace.as_deref();
         match pod.owner.as_ref().map(|owner| &owner.value).filter(|owner| owner.kind != Kind::Node) {
             Some(owner) => Self { namespace, ..Self::of(owner) },
@@ -64,7 +64,7 @@ impl<'a> WorkloadId<'a> {
     }
 
     /// What the attempts at one task share: the `CronJob`, or else the Job's name without a generated end.
-    pub(crate) fn of_task(job: &'a ObjectRef) -> Self {
+    pub fn of_task(job: &'a ObjectRef) -> Self {
         match Self::of(job) {
             own if own.kind == Some(&Kind::Job) => Self { name: without_generated(own.name, true), ..own },
             scheduled => scheduled,
@@ -76,25 +76,25 @@ impl<'a> WorkloadId<'a> {
         if by_name.kind.is_none() && by_name.is_same(by_owner) { by_owner } else { by_name }
     }
 
-    pub(crate) const fn kind(self) -> Option<&'a Kind> {
+    pub const fn kind(self) -> Option<&'a Kind> {
         self.kind
     }
 
-    pub(crate) const fn name(self) -> &'a str {
+    pub const fn name(self) -> &'a str {
         self.name
     }
 
-    pub(crate) const fn namespace(self) -> Option<&'a str> {
+    pub const fn namespace(self) -> Option<&'a str> {
         self.namespace
     }
 
     /// The same workload for outputs of which some lack the namespace.
-    pub(crate) const fn in_namespace(self, namespace: Option<&'a str>) -> Self {
+    pub const fn in_namespace(self, namespace: Option<&'a str>) -> Self {
         Self { namespace, ..self }
     }
 
     /// Unlike `==`, an unknown kind matches every kind whose pods have such names.
-    pub(crate) fn is_same(self, other: WorkloadId<'_>) -> bool {
+    pub fn is_same(self, other: WorkloadId<'_>) -> bool {
         let is_same_kind = match (self.kind, other.kind) {
             (Some(own), Some(its)) => own == its,
             (Some(known), None) | (None, Some(known)) => adds_only_random_end(known),
@@ -104,23 +104,23 @@ impl<'a> WorkloadId<'a> {
     }
 
     /// Whether a pod is one of its own, by the pod's name or by its owner. The namespaces are not compared.
-    pub(crate) fn has_pod(self, pod: &Pod) -> bool {
+    pub fn has_pod(self, pod: &Pod) -> bool {
         let own = self.in_namespace(pod.id.namespace.as_deref());
         own.is_same(WorkloadId::with_owner_kind(pod)) || own.is_same(WorkloadId::around(pod))
     }
 
     /// Its replicas or runs, in order.
-    pub(crate) fn replicas<'c>(self, cluster: &'c Cluster) -> impl Iterator<Item = &'c Pod> + use<'a, 'c> {
+    pub fn replicas<'c>(self, cluster: &'c Cluster) -> impl Iterator<Item = &'c Pod> + use<'a, 'c> {
         cluster.pods_related(self.namespace, self.name).filter(move |pod| self.is_same(WorkloadId::of_replica(pod)))
     }
 
     /// The values whose key [is the same](Self::is_same).
-    pub(crate) fn values_in<T>(self, map: &'a BTreeMap<Self, T>) -> impl Iterator<Item = &'a T> {
+    pub fn values_in<T>(self, map: &'a BTreeMap<Self, T>) -> impl Iterator<Item = &'a T> {
         let namesakes = map.range(Self { kind: None, ..self }..).take_while(move |(key, _)| self.is_namesake(**key));
         namesakes.filter(move |(key, _)| self.is_same(**key)).map(|(_, value)| value)
     }
 
-    pub(crate) fn is_in(self, set: &BTreeSet<Self>) -> bool {
+    pub fn is_in(self, set: &BTreeSet<Self>) -> bool {
         set.range(Self { kind: None, ..self }..).take_while(|other| self.is_namesake(**other)).any(|other| self.is_same(*other))
     }
 

@@ -21,7 +21,7 @@ pub(crate) struct CapacityCache {
 
 /// How much of a resource is not requested yet, in thousandths.
 #[derive(Clone)]
-pub(crate) struct Room {
+pub struct Room {
     /// The emptiest node.
     pub node: String,
     /// On that node.
@@ -32,18 +32,18 @@ pub(crate) struct Room {
 
 impl Cluster {
     /// The most that any node can allocate of a resource, and the name of that node.
-    pub(crate) fn largest_node(&self, resource: &str) -> Option<(i64, &str)> {
+    pub fn largest_node(&self, resource: &str) -> Option<(i64, &str)> {
         let (amount, node) = self.graph.lookups.capacity.largest.get_or_init(|| largest_nodes(self)).get(resource)?;
         Some((*amount, node))
     }
 
     /// Whether every node shows what it can allocate.
-    pub(crate) fn shows_all_allocatable(&self) -> bool {
+    pub fn shows_all_allocatable(&self) -> bool {
         *self.graph.lookups.capacity.is_shown.get_or_init(|| self.nodes.values().all(|node| resources(node).next().is_some()))
     }
 
     /// The room on the nodes that a pod tolerates; `None` unless the text shows the requests of all their pods.
-    pub(crate) fn room_for(&self, pod: &Pod, resource: &str) -> Option<Room> {
+    pub fn room_for(&self, pod: &Pod, resource: &str) -> Option<Room> {
         let tolerations = pod.fields.iter().filter(|(path, _)| path.starts_with("tolerations."));
         let key = (resource.to_owned(), tolerations.map(|(path, seen)| (path.clone(), seen.value.clone())).collect());
         self.graph.lookups.capacity.rooms.lock().ok()?.entry(key).or_insert_with(|| room(self, pod, resource)).clone()

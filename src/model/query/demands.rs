@@ -10,14 +10,14 @@ type Settings<'a> = Vec<(&'a str, &'a str)>;
 
 /// Pods with equal demands fit the same nodes, unless their volumes, ports or other pods decide.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Demands<'a> {
+pub struct Demands<'a> {
     of_pod: Settings<'a>,
     /// With whether each is an init container and a sidecar.
     of_containers: Vec<(bool, bool, Settings<'a>)>,
 }
 
 impl<'a> Demands<'a> {
-    pub(crate) fn of(pod: &'a Pod) -> Self {
+    pub fn of(pod: &'a Pod) -> Self {
         let containers = pod.containers.iter().map(|container| (container.init, container.sidecar, settings(&container.fields)));
         Self { of_pod: settings(&pod.fields), of_containers: containers.collect() }
     }

@@ -46,16 +46,16 @@ impl Cluster {
         self.node_labels().get(key, value)
     }
 
-    pub(crate) fn first_node_with_label(&self, key: &str) -> Option<&Node> {
+    pub fn first_node_with_label(&self, key: &str) -> Option<&Node> {
         Some(self.nodes.nth(self.node_labels().keys.get(key)?.first)?.1)
     }
 
-    pub(crate) fn shows_all_node_labels(&self) -> bool {
+    pub fn shows_all_node_labels(&self) -> bool {
         self.node_labels().unlabelled.is_empty()
     }
 
     /// The Services whose selector matches a pod, even a finished one, in order.
-    pub(crate) fn services_selecting(&self, pod: &Pod) -> Vec<&Other> {
+    pub fn services_selecting(&self, pod: &Pod) -> Vec<&Other> {
         let by_namespace = self.graph.lookups.labels.services.get_or_init(|| index_services(self));
         let Some(index) = by_namespace.get(&pod.id.namespace) else { return Vec::new() };
         let mut positions = index.unlabelled.clone();

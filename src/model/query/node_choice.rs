@@ -13,7 +13,7 @@ const TERMS: &str = "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuring
 const NAME_FIELD: &str = "metadata.name";
 
 /// A node selector and a required node affinity.
-pub(crate) struct NodeChoice<'a> {
+pub struct NodeChoice<'a> {
     pub(super) selector: Vec<(&'a str, &'a str)>,
     /// Alternatives. Without any, every node matches.
     pub(super) terms: Vec<Vec<Expression<'a>>>,
@@ -26,7 +26,7 @@ pub(super) struct Expression<'a> {
 }
 
 impl<'a> NodeChoice<'a> {
-    pub(crate) fn of(pod: &'a Pod) -> Self {
+    pub fn of(pod: &'a Pod) -> Self {
         let entries = pod.fields.iter().filter_map(|(path, seen)| Some((path.strip_prefix("nodeSelector.")?, seen.value.as_str())));
         let mut selector: Vec<(&str, &str)> = entries.map(|(key, value)| pair(key, value)).collect();
         // The text may show the pod in both forms.
@@ -37,12 +37,12 @@ impl<'a> NodeChoice<'a> {
     }
 
     /// Whether it requires no label. The pod of a DaemonSet names its node.
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.selector.is_empty() && !self.terms.iter().flatten().any(Expression::is_about_label)
     }
 
     /// `None` if the labels of the node are unknown.
-    pub(crate) fn matches(&self, node: &Node) -> Option<bool> {
+    pub fn matches(&self, node: &Node) -> Option<bool> {
         if node.labels.is_empty() {
             return None;
         }
@@ -52,7 +52,7 @@ impl<'a> NodeChoice<'a> {
     }
 
     /// The nodes that are known to match, in order.
-    pub(crate) fn nodes<'c>(&self, cluster: &'c Cluster) -> impl Iterator<Item = &'c Node> {
+    pub fn nodes<'c>(&self, cluster: &'c Cluster) -> impl Iterator<Item = &'c Node> {
         let positions = self.candidates(cluster).unwrap_or_else(|| (0..cluster.nodes.len()).collect());
         positions.into_iter().filter_map(|position| Some(cluster.nodes.nth(position)?.1)).filter(|node| self.matches(node) == Some(true))
     }

@@ -30,7 +30,7 @@ pub fn pod_status(pod: &Pod) -> &str {
 }
 
 /// Whether a pod is known only from a row without an age. Nothing then suggests that it has just been created.
-pub(crate) fn is_row_without_age(pod: &Pod) -> bool {
+pub fn is_row_without_age(pod: &Pod) -> bool {
     // An object without container statuses counts as 0/0.
     let has_ready_column = pod.ready.as_ref().is_some_and(|it| it.value.total > 0);
     pod.age_secs.is_none() && has_ready_column && pod.containers.is_empty() && pod.conditions.is_empty() && pod.events.is_empty()

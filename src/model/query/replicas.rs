@@ -13,22 +13,22 @@ use crate::model::pod::Pod;
 use crate::model::spec::Selector;
 
 /// The selector of a Service or budget, if the text shows one with requirements.
-pub(crate) fn shown_selector<'a>(cluster: &'a Cluster, holder: &ObjectRef) -> Option<Selector<'a>> {
+pub fn shown_selector<'a>(cluster: &'a Cluster, holder: &ObjectRef) -> Option<Selector<'a>> {
     cluster.graph.selection(holder).map(|it| Selector::new(&it.field)).filter(|it| !it.is_empty())
 }
 
 /// Whether the selector of a Service or budget matches the labels of a pod, even a finished one; `None` unless both are shown.
-pub(crate) fn selects(cluster: &Cluster, holder: &ObjectRef, pod: &Pod) -> Option<bool> {
+pub fn selects(cluster: &Cluster, holder: &ObjectRef, pod: &Pod) -> Option<bool> {
     matches_pod(&shown_selector(cluster, holder)?, pod)
 }
 
 /// Whether a selector matches a pod; `None` if the pod's labels are unknown.
-pub(crate) fn matches_pod(selector: &Selector<'_>, pod: &Pod) -> Option<bool> {
+pub fn matches_pod(selector: &Selector<'_>, pod: &Pod) -> Option<bool> {
     (!pod.labels.is_empty()).then(|| selector.matches(&|key| pod.labels.get(key).map(String::as_str)))
 }
 
 /// The unfinished pods that a Service selects, without those that only may be in its namespace.
-pub(crate) fn pods_behind<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<&'a Pod> {
+pub fn pods_behind<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<&'a Pod> {
     cluster.graph.selected_pods(cluster, service).filter(|pod| pod.id.namespace == service.namespace).collect()
 }
 
@@ -83,7 +83,7 @@ impl<'a> Replicas<'a> {
     }
 
     /// Finds the pods of all workloads in one pass, which is faster if most of them will be asked for.
-    pub(crate) fn index_workloads(&mut self) {
+    pub fn index_workloads(&mut self) {
         let mut workloads = Workloads::new();
         for pod in self.cluster.pods.values().filter(|pod| !pod.is_over()) {
             workloads.slot(WorkloadId::of_replica(pod), Vec::new).push(pod);
@@ -98,7 +98,7 @@ impl<'a> Replicas<'a> {
     }
 
     /// A workload, if any of its pods should run.
-    pub(crate) fn workload(&self, workload: WorkloadId<'a>) -> Option<Serving<'a>> {
+    pub fn workload(&self, workload: WorkloadId<'a>) -> Option<Serving<'a>> {
         let (namespace, name) = (workload.namespace(), workload.name());
         let pods: Vec<&Pod> = match &self.workloads {
             Some(all) => all.get(&workload)?.clone(),
@@ -116,7 +116,7 @@ impl<'a> Replicas<'a> {
 
 impl Cluster {
     /// Whether its pods come from a complete list. A pod that was pasted alone says nothing about its replicas.
-    pub(crate) fn lists_replicas(&self) -> bool {
+    pub fn lists_replicas(&self) -> bool {
         self.pods.is_empty() || self.scope.listings.iter().any(|listing| listing.complete && listing.kind == Kind::Pod)
     }
 }

@@ -40,17 +40,17 @@ pub fn is_zero(workload: &Other) -> bool {
 }
 
 /// Whether a Service selects the pods of a workload; `None` if its selector or too many of their labels are unknown.
-pub(crate) fn selects_pods_of(cluster: &Cluster, service: &ObjectRef, workload: &Other) -> Option<bool> {
+pub fn selects_pods_of(cluster: &Cluster, service: &ObjectRef, workload: &Other) -> Option<bool> {
     Template::of(workload).matches(&shown_selector(cluster, service)?)
 }
 
 /// The workloads in its namespace that are scaled to 0.
-pub(crate) fn stopped_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> Templates<'a> {
+pub fn stopped_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> Templates<'a> {
     Templates::new(workloads_beside(cluster, service).filter(|it| is_zero(it)))
 }
 
 /// Whether a Service may select one of these workloads.
-pub(crate) fn may_select_any(cluster: &Cluster, service: &Other, templates: &Templates<'_>) -> bool {
+pub fn may_select_any(cluster: &Cluster, service: &Other, templates: &Templates<'_>) -> bool {
     templates.may_select_any(shown_selector(cluster, &service.id).as_ref())
 }
 

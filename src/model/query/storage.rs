@@ -26,7 +26,7 @@ pub fn state_line(other: &Other) -> Span {
 }
 
 /// The newest event about an object with one of these reasons.
-pub fn newest_event_about<'a>(cluster: &'a Cluster, id: &ObjectRef, reasons: &[&str]) -> Option<&'a Event> {
+pub(crate) fn newest_event_about<'a>(cluster: &'a Cluster, id: &ObjectRef, reasons: &[&str]) -> Option<&'a Event> {
     // An event without a name is about the claim that only events show.
     let own = |it: &Event| claim_of(it).map_or_else(|| !cluster.others.contains_key(id), |object| object == id);
     let about = |it: &&Event| reasons.contains(&it.reason.as_str()) && own(it);
@@ -127,7 +127,7 @@ pub fn event_driver(event: &Event) -> Option<&str> {
 }
 
 /// The nodes or zones that a volume is tied to. Source: the API, `spec.nodeAffinity.required`.
-pub(crate) fn places_of(volume: &Other) -> impl Iterator<Item = &str> {
+pub fn places_of(volume: &Other) -> impl Iterator<Item = &str> {
     // `Term 0:  kubernetes.io/hostname in [node-4]`
     let described = volume.label("spec.nodeAffinity.required").and_then(|term| term.value.split(['[', ']']).nth(1));
     let values = volume.below("spec.nodeAffinity").filter(|(path, _)| path.contains(".values."));
@@ -135,7 +135,7 @@ pub(crate) fn places_of(volume: &Other) -> impl Iterator<Item = &str> {
 }
 
 /// The same for the volumes of a pod's claims.
-pub(crate) fn places_of_volumes(cluster: &Cluster, pod: &Pod) -> Vec<String> {
+pub fn places_of_volumes(cluster: &Cluster, pod: &Pod) -> Vec<String> {
     let volume_of = |name: String| {
         let claim = cluster.others.get(&ObjectRef { kind: Kind::PersistentVolumeClaim, namespace: pod.id.namespace.clone(), name })?;
         cluster.others.get(&ObjectRef::cluster_scoped(Kind::PersistentVolume, claim.text_at("spec.volumeName")))

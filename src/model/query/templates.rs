@@ -7,7 +7,7 @@ use crate::model::cluster::Other;
 use crate::model::spec::Selector;
 
 /// The labels of a workload's pods, read once for any number of selectors.
-pub(crate) struct Template<'a> {
+pub struct Template<'a> {
     pub workload: &'a Other,
     labels: Option<Vec<(&'a str, &'a str)>>,
     is_complete: bool,
@@ -23,7 +23,7 @@ impl<'a> Template<'a> {
     }
 
     /// Whether a selector matches it; `None` if too few of its labels are known.
-    pub(crate) fn matches(&self, selector: &Selector<'_>) -> Option<bool> {
+    pub fn matches(&self, selector: &Selector<'_>) -> Option<bool> {
         let labels = self.labels.as_ref()?;
         let label = |key: &str| labels.iter().find(|(own, _)| *own == key).map(|(_, value)| *value);
         if self.is_complete { Some(selector.matches(&label)) } else { selector.matches_partial(&label) }
@@ -32,7 +32,7 @@ impl<'a> Template<'a> {
 
 /// The templates of some workloads. The lists hold positions in `all`, ascending.
 #[derive(Default)]
-pub(crate) struct Templates<'a> {
+pub struct Templates<'a> {
     all: Vec<Template<'a>>,
     by_name: BTreeMap<&'a str, Vec<usize>>,
     by_label: BTreeMap<&'a str, BTreeMap<&'a str, Vec<usize>>>,
@@ -41,7 +41,7 @@ pub(crate) struct Templates<'a> {
 }
 
 impl<'a> Templates<'a> {
-    pub(crate) fn new(workloads: impl IntoIterator<Item = &'a Other>) -> Self {
+    pub fn new(workloads: impl IntoIterator<Item = &'a Other>) -> Self {
         let mut index = Self::default();
         for (at, template) in workloads.into_iter().map(Template::of).enumerate() {
             index.by_name.entry(&template.workload.id.name).or_default().push(at);
@@ -58,7 +58,7 @@ impl<'a> Templates<'a> {
     }
 
     /// The first one that a Service's selector is known to match.
-    pub(crate) fn first_selected(&self, selector: &Selector<'_>) -> Option<&Template<'a>> {
+    pub fn first_selected(&self, selector: &Selector<'_>) -> Option<&Template<'a>> {
         let (_, labelled) = self.rarest_label(selector)?;
         self.at(labelled).find(|template| template.matches(selector) == Some(true))
     }
@@ -73,12 +73,12 @@ impl<'a> Templates<'a> {
     }
 
     /// Those whose names begin with `prefix`, by name.
-    pub(crate) fn starting<'s>(&'s self, prefix: &'s str) -> impl Iterator<Item = &'s Template<'a>> {
+    pub fn starting<'s>(&'s self, prefix: &'s str) -> impl Iterator<Item = &'s Template<'a>> {
         let later = self.by_name.range::<str, _>((Bound::Included(prefix), Bound::Unbounded));
         later.take_while(move |(name, _)| name.starts_with(prefix)).flat_map(|(_, places)| self.at(places))
     }
 
-    pub(crate) fn named(&self, name: &str) -> Option<&Template<'a>> {
+    pub fn named(&self, name: &str) -> Option<&Template<'a>> {
         self.at(self.by_name.get(name)?).next()
     }
 

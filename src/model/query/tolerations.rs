@@ -3,11 +3,11 @@
 use crate::model::pod::Pod;
 use crate::model::spec::selector::meets;
 
-pub(crate) const UNREACHABLE: &str = "node.kubernetes.io/unreachable:NoExecute";
+pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable:NoExecute";
 
 /// Parts that are not set are empty.
 #[derive(Debug, Default)]
-pub(crate) struct Toleration<'a> {
+pub struct Toleration<'a> {
     pub key: &'a str,
     pub operator: &'a str,
     pub value: &'a str,
@@ -17,7 +17,7 @@ pub(crate) struct Toleration<'a> {
 
 impl<'a> Toleration<'a> {
     /// Reads `dedicated=gpu:NoSchedule`, `node.kubernetes.io/not-ready:NoExecute op=Exists for 300s` or `op=Exists`. A taint has the first form.
-    pub(crate) fn parse(printed: &'a str) -> Self {
+    pub fn parse(printed: &'a str) -> Self {
         let (rest, seconds) = printed.split_once(" for ").unwrap_or((printed, ""));
         let (taint, operator) = rest.strip_suffix("op=Exists").map_or((rest, ""), |taint| (taint.trim(), "Exists"));
         let (label, effect) = taint.rsplit_once(':').unwrap_or((taint, ""));
@@ -25,7 +25,7 @@ impl<'a> Toleration<'a> {
         Self { key, operator, value, effect, seconds: seconds.trim_end_matches('s') }
     }
 
-    pub(crate) fn all_of(pod: &'a Pod) -> impl Iterator<Item = Self> {
+    pub fn all_of(pod: &'a Pod) -> impl Iterator<Item = Self> {
         (0..pod.fields.len()).map_while(|number| Self::numbered(pod, number))
     }
 
@@ -40,7 +40,7 @@ impl<'a> Toleration<'a> {
         Some(Self { key, operator, value, effect, seconds })
     }
 
-    pub(crate) fn tolerates(&self, taint: &str) -> bool {
+    pub fn tolerates(&self, taint: &str) -> bool {
         let taint = Toleration::parse(taint);
         if !self.effect.is_empty() && self.effect != taint.effect || !self.key.is_empty() && self.key != taint.key {
             return false;

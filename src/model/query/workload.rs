@@ -19,7 +19,7 @@ pub struct Group<'a> {
     pub first: &'a Pod,
     /// The others.
     pub rest: Vec<&'a Pod>,
-    pub(crate) workload: String,
+    pub workload: String,
 }
 
 impl<'a> Group<'a> {
@@ -55,7 +55,7 @@ pub fn groups_by(pods: Vec<&Pod>, alike: fn(&Pod) -> &str) -> Vec<Group<'_>> {
 }
 
 /// [`groups_by`] for a closure.
-pub(crate) fn groups_with<'a>(pods: Vec<&'a Pod>, alike: impl Fn(&'a Pod) -> &'a str) -> Vec<Group<'a>> {
+pub fn groups_with<'a>(pods: Vec<&'a Pod>, alike: impl Fn(&'a Pod) -> &'a str) -> Vec<Group<'a>> {
     let mut by_workload: BTreeMap<(WorkloadId<'_>, &str), Vec<&Pod>> = BTreeMap::new();
     let mut sets: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
     for (pod, set) in pods.iter().filter_map(|pod| Some((pod, set_of(pod)?))) {

@@ -20,18 +20,18 @@ const CHOSEN_VALUES: [&str; 6] = ["args", "command", "httpHeaders", "labels", "p
 
 /// What a pod, a workload or a revision declares for its pods.
 #[derive(Clone, Copy)]
-pub(crate) struct Template<'a> {
-    pub holder: &'a Spec,
+pub struct Template<'a> {
+    pub(crate) holder: &'a Spec,
     pub(super) root: &'a Node,
 }
 
 impl<'a> Template<'a> {
-    pub(crate) fn of(holder: &'a Spec) -> Option<Self> {
+    pub fn of(holder: &'a Spec) -> Option<Self> {
         let root = holder.stored_template.as_ref().or_else(|| holder.pod_template())?;
         root.at("spec.containers").map(|_| Self { holder, root })
     }
 
-    pub(crate) fn values(self) -> impl Iterator<Item = &'a str> {
+    pub fn values(self) -> impl Iterator<Item = &'a str> {
         settings(self).into_values().flatten().map(|setting| setting.text.value)
     }
 
@@ -48,7 +48,7 @@ impl<'a> Template<'a> {
     }
 }
 
-pub(crate) struct Difference<'a> {
+pub struct Difference<'a> {
     /// Such as `image`, `env.DB_HOST`, `args.--port` or `resources.limits.memory`.
     pub field: String,
     /// Empty for a field of the pod.
@@ -63,7 +63,7 @@ pub(crate) struct Difference<'a> {
 
 impl<'a> Difference<'a> {
     /// The values before and after, if they can be shown. One of them is `None` if the field was added or removed.
-    pub(crate) fn values(&self) -> Option<[Option<&'a str>; 2]> {
+    pub fn values(&self) -> Option<[Option<&'a str>; 2]> {
         let sides = [&self.before, &self.after];
         let [before, after] = sides.map(|values| values.first().map(|seen| seen.value));
         let is_single = sides.iter().map(|values| values.len()).max() == Some(1);
@@ -71,7 +71,7 @@ impl<'a> Difference<'a> {
     }
 
     /// The values that the user chooses freely, and that a variable would not keep readable.
-    pub(crate) fn private_values(&self) -> impl Iterator<Item = &'a str> {
+    pub fn private_values(&self) -> impl Iterator<Item = &'a str> {
         let is_chosen = self.field.split('.').any(|key| CHOSEN_VALUES.contains(&key));
         let variable = format!("env.{}", self.field.rsplit('.').next().unwrap_or_default().trim_start_matches('-'));
         let is_private = move |value: &&str| {
@@ -81,23 +81,23 @@ impl<'a> Difference<'a> {
     }
 
     /// Whether it is the annotation that `kubectl rollout restart` sets.
-    pub(crate) fn is_restart(&self) -> bool {
+    pub fn is_restart(&self) -> bool {
         self.field == "annotations.kubectl.kubernetes.io/restartedAt"
     }
 
     /// Whether it is an annotation that restarts the pods when their configuration changes.
-    pub(crate) fn is_checksum(&self) -> bool {
+    pub fn is_checksum(&self) -> bool {
         self.field.strip_prefix("annotations.").is_some_and(|key| key.contains("checksum") || key.contains("hash"))
     }
 
     /// The first key of the field, or the name of the variable.
-    pub(crate) fn setting(&self) -> String {
+    pub fn setting(&self) -> String {
         self.field.split('.').take(if self.field.starts_with("env.") { 2 } else { 1 }).collect::<Vec<_>>().join(".")
     }
 }
 
 /// Leaves out what one of the two forms cannot show.
-pub(crate) fn differences<'a>(old: Template<'a>, new: Template<'a>) -> Vec<Difference<'a>> {
+pub fn differences<'a>(old: Template<'a>, new: Template<'a>) -> Vec<Difference<'a>> {
     let is_mixed = (old.holder.form == Form::Described) != (new.holder.form == Form::Described);
     let (old_settings, new_settings) = (settings(old), settings(new));
     let keys: BTreeSet<_> = old_settings.keys().chain(new_settings.keys()).collect();

@@ -7,7 +7,7 @@ use crate::model::spec::is_placeholder;
 
 /// A value in an object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Node {
+pub struct Node {
     /// Its key in its map; empty in a list.
     pub key: String,
     pub span: Span,
@@ -15,7 +15,7 @@ pub(crate) struct Node {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Content {
+pub enum Content {
     #[default]
     Null,
     Text(String),
@@ -28,16 +28,16 @@ pub(crate) enum Content {
 
 impl Node {
     /// Whether it or a value inside it is on a line.
-    pub(crate) fn has_line(&self, line: Span) -> bool {
+    pub fn has_line(&self, line: Span) -> bool {
         self.span.has_line(line) || self.children().iter().any(|child| child.has_line(line))
     }
 
-    pub(crate) fn new(key: impl Into<String>, span: Span, content: Content) -> Self {
+    pub fn new(key: impl Into<String>, span: Span, content: Content) -> Self {
         Self { key: key.into(), span, content }
     }
 
     /// The entries of a map or the items of a list.
-    pub(crate) fn children(&self) -> &[Self] {
+    pub fn children(&self) -> &[Self] {
         match &self.content {
             Content::Map(children) | Content::List(children) => children,
             _ => &[],
@@ -52,18 +52,18 @@ impl Node {
     }
 
     /// The value of a key, which may contain dots; `None` if it is absent or null. Case counts, and the last duplicate wins.
-    pub(crate) fn get(&self, key: &str) -> Option<&Self> {
+    pub fn get(&self, key: &str) -> Option<&Self> {
         self.children().iter().rfind(|it| it.key == key).filter(|it| it.content != Content::Null)
     }
 
     /// The value at a path such as `spec.template.spec`.
-    pub(crate) fn at(&self, path: &str) -> Option<&Self> {
+    pub fn at(&self, path: &str) -> Option<&Self> {
         path.split('.').try_fold(self, Self::get)
     }
 
     /// All values at a path in which `*` is every child and `a|b` either key: `spec.rules.*.http.paths.*`. An empty path is the node
     /// itself.
-    pub(crate) fn select(&self, path: &str) -> Vec<&Self> {
+    pub fn select(&self, path: &str) -> Vec<&Self> {
         path.split('.').filter(|step| !step.is_empty()).fold(vec![self], |nodes, step| {
             if step == "*" {
                 nodes.into_iter().flat_map(Self::children).collect()
@@ -74,7 +74,7 @@ impl Node {
     }
 
     /// A scalar as text.
-    pub(crate) fn text(&self) -> Option<&str> {
+    pub fn text(&self) -> Option<&str> {
         match &self.content {
             Content::Text(text) | Content::Plain(text) => Some(text),
             _ => None,
@@ -82,24 +82,24 @@ impl Node {
     }
 
     /// A scalar that can be compared: it is not a placeholder, and was not masked.
-    pub(crate) fn literal(&self) -> Option<&str> {
+    pub fn literal(&self) -> Option<&str> {
         self.text().filter(|it| !is_placeholder(it))
     }
 
-    pub(crate) fn int(&self) -> Option<i64> {
+    pub fn int(&self) -> Option<i64> {
         self.text()?.parse().ok()
     }
 
-    pub(crate) fn text_at(&self, path: &str) -> Option<&str> {
+    pub fn text_at(&self, path: &str) -> Option<&str> {
         self.at(path)?.text()
     }
 
-    pub(crate) fn is_true(&self, path: &str) -> bool {
+    pub fn is_true(&self, path: &str) -> bool {
         self.text_at(path) == Some("true")
     }
 
     /// Whether both have the same values, wherever they were printed and in whichever order of keys.
-    pub(crate) fn has_values_of(&self, other: &Self) -> bool {
+    pub fn has_values_of(&self, other: &Self) -> bool {
         let (own, its) = (self.children(), other.children());
         // kubectl sorts the keys, so a search is seldom needed.
         let is_in_other = |(field, beside): (&Self, &Self)| {
@@ -110,7 +110,7 @@ impl Node {
     }
 
     /// Whether it may be what a share has left of `other`: it may lack fields and values, but has no others.
-    pub(crate) fn is_part_of(&self, other: &Self) -> bool {
+    pub fn is_part_of(&self, other: &Self) -> bool {
         if self.text().is_some() {
             return self.text() == other.text() || self.text().is_some_and(|text| text.contains(MASK) || text.ends_with(WITHHELD));
         }
@@ -119,12 +119,12 @@ impl Node {
     }
 
     /// Whether it, or any key or value below it, is a placeholder.
-    pub(crate) fn has_placeholder(&self) -> bool {
+    pub fn has_placeholder(&self) -> bool {
         is_placeholder(&self.key) || self.text().is_some_and(is_placeholder) || self.children().iter().any(Self::has_placeholder)
     }
 
     /// A map of labels as kubectl prints it: `app=web,tier=front`.
-    pub(crate) fn printed_labels(&self) -> String {
+    pub fn printed_labels(&self) -> String {
         self.children().iter().map(|it| format!("{}={}", it.key, it.text().unwrap_or_default())).collect::<Vec<_>>().join(",")
     }
 }

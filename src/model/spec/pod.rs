@@ -6,7 +6,7 @@ use crate::model::spec::{Node, Spec};
 
 /// A port that a container declares.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ContainerPort<'a> {
+pub struct ContainerPort<'a> {
     /// The `containerPort` field.
     pub number: &'a Node,
     pub name: Option<&'a Node>,
@@ -15,7 +15,7 @@ pub(crate) struct ContainerPort<'a> {
 
 impl Spec {
     /// The map with the `metadata` and `spec` of its pods.
-    pub(crate) fn pod_template(&self) -> Option<&Node> {
+    pub fn pod_template(&self) -> Option<&Node> {
         match self.id.kind {
             Kind::Pod => Some(&self.root),
             Kind::CronJob => self.root.at("spec.jobTemplate.spec.template"),
@@ -24,36 +24,36 @@ impl Spec {
     }
 
     /// The specification of its pods, if it has containers.
-    pub(crate) fn pod_spec(&self) -> Option<&Node> {
+    pub fn pod_spec(&self) -> Option<&Node> {
         self.pod_template()?.get("spec").filter(|it| it.get("containers").is_some())
     }
 
     /// The labels of its pods.
-    pub(crate) fn pod_labels(&self) -> Option<&Node> {
+    pub fn pod_labels(&self) -> Option<&Node> {
         self.pod_template()?.at("metadata.labels")
     }
 
     /// All containers of its pods, init containers first.
-    pub(crate) fn containers(&self) -> Vec<&Node> {
+    pub fn containers(&self) -> Vec<&Node> {
         self.pod_spec().map(|pod| pod.select("initContainers|containers.*")).unwrap_or_default()
     }
 
     /// The containers that keep running: the ordinary ones and sidecars.
-    pub(crate) fn running_containers(&self) -> Vec<&Node> {
+    pub fn running_containers(&self) -> Vec<&Node> {
         let Some(pod) = self.pod_spec() else { return Vec::new() };
         let sidecars = pod.select("initContainers.*").into_iter().filter(|it| it.text_at("restartPolicy") == Some("Always"));
         pod.select("containers.*").into_iter().chain(sidecars).collect()
     }
 
     /// The ports that its running containers declare.
-    pub(crate) fn container_ports(&self) -> Vec<ContainerPort<'_>> {
+    pub fn container_ports(&self) -> Vec<ContainerPort<'_>> {
         self.running_containers().into_iter().flat_map(ContainerPort::of).collect()
     }
 }
 
 impl<'a> ContainerPort<'a> {
     /// The ports of one container.
-    pub(crate) fn of(container: &'a Node) -> Vec<Self> {
+    pub fn of(container: &'a Node) -> Vec<Self> {
         let port = |it: &'a Node| {
             Some(Self { number: it.get("containerPort")?, name: it.get("name"), protocol: it.text_at("protocol").unwrap_or("TCP") })
         };
@@ -61,7 +61,7 @@ impl<'a> ContainerPort<'a> {
     }
 
     /// Whether it has this number or name.
-    pub(crate) fn is(&self, port: &str) -> bool {
+    pub fn is(&self, port: &str) -> bool {
         self.number.text() == Some(port) || self.name.and_then(Node::text) == Some(port)
     }
 }

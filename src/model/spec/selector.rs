@@ -7,7 +7,7 @@ use crate::model::spec::Node;
 
 /// A label selector. One without requirements selects everything.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Selector<'a> {
+pub struct Selector<'a> {
     /// Labels that must have a value, one node each.
     pub pairs: Vec<&'a Node>,
     /// The items of `matchExpressions`.
@@ -16,17 +16,17 @@ pub(crate) struct Selector<'a> {
 
 impl<'a> Selector<'a> {
     /// Reads either form: a plain map of labels, as a Service has, or `matchLabels` and `matchExpressions`.
-    pub(crate) fn new(node: &'a Node) -> Self {
+    pub fn new(node: &'a Node) -> Self {
         let plain = node.children().iter().filter(|it| it.text().is_some());
         Self { pairs: plain.chain(node.select("matchLabels.*")).collect(), expressions: node.select("matchExpressions.*") }
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.pairs.is_empty() && self.expressions.is_empty()
     }
 
     /// Whether it selects an object whose labels `label` looks up.
-    pub(crate) fn matches<'l>(&self, label: &dyn Fn(&str) -> Option<&'l str>) -> bool {
+    pub fn matches<'l>(&self, label: &dyn Fn(&str) -> Option<&'l str>) -> bool {
         self.pairs.iter().all(|pair| label(&pair.key) == pair.text())
             && self.expressions.iter().all(|expression| {
                 let value = label(expression.text_at("key").unwrap_or_default());
@@ -44,7 +44,7 @@ impl<'a> Selector<'a> {
     }
 
     /// Whether it selects an object with this map of labels.
-    pub(crate) fn matches_node(&self, labels: Option<&Node>) -> bool {
+    pub fn matches_node(&self, labels: Option<&Node>) -> bool {
         self.matches(&|key| labels?.get(key)?.text())
     }
 }

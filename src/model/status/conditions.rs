@@ -18,7 +18,7 @@ const SUMMARIES: &str = "Accepted Admitted Available Established Healthy NotRead
 const OPTIONAL: &str = "Active Complete Completed Initialized SuccessCriteriaMet Updated";
 
 /// Whether a condition is about the whole object.
-pub(crate) fn is_summary(name: &str) -> bool {
+pub fn is_summary(name: &str) -> bool {
     is_in(SUMMARIES, name)
 }
 

@@ -6,7 +6,7 @@ use crate::model::cluster::Other;
 use crate::model::status::State;
 use crate::model::status::fields::is_history;
 
-pub(crate) const WANTED: [&str; 11] = [
+pub const WANTED: [&str; 11] = [
     "DESIRED",
     "INSTANCES",
     "REPLICAS",
@@ -32,7 +32,7 @@ const READY: [&str; 9] = [
 ];
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Count {
+pub struct Count {
     pub ready: u64,
     pub wanted: u64,
     pub span: Span,

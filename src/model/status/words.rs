@@ -116,6 +116,6 @@ pub(super) fn is_finished(value: &str) -> bool {
     is_in(FINISHED, value)
 }
 
-pub(crate) fn is_initial(value: &str) -> bool {
+pub fn is_initial(value: &str) -> bool {
     is_in(INITIAL, value)
 }

@@ -6,7 +6,7 @@ use porthole_base::kind::Kind;
 use crate::parse::outline::{Field, find};
 
 /// Keys at the left edge of some object's description.
-pub const TOP: &[&str] = &[
+pub(crate) const TOP: &[&str] = &[
     "Name",
     "Namespace",
     "Priority",
@@ -181,7 +181,7 @@ pub const CONTAINER: &[&str] = &[
 pub const STATE: &[&str] = &["Reason", "Exit Code", "Signal", "Started", "Finished", "Message"];
 
 /// One of these follows the name of an object within two lines, but never that of a volume.
-pub const SECOND: &[&str] = &[
+pub(crate) const SECOND: &[&str] = &[
     "Namespace",
     "Roles",
     "Labels",
@@ -256,7 +256,7 @@ const IDENTIFYING_KEYS: &[(&str, &[&str])] = &[
 ];
 
 /// The resource, from the fields of a description.
-pub fn resource_from_fields(fields: &[Field]) -> Option<String> {
+pub(crate) fn resource_from_fields(fields: &[Field]) -> Option<String> {
     // Custom resources print their kind.
     if let (Some(kind), Some(version)) = (find(fields, "Kind").and_then(Field::known), find(fields, "API Version")) {
         return Some(Kind::from_api(kind, version.known()).plural().to_owned());
@@ -291,12 +291,12 @@ pub fn resource_from_fields(fields: &[Field]) -> Option<String> {
 }
 
 /// Whether a line is the header of a node's conditions.
-pub fn is_heartbeats(text: &str) -> bool {
+pub(crate) fn is_heartbeats(text: &str) -> bool {
     text.trim_start().starts_with("Type") && text.contains("LastHeartbeatTime")
 }
 
 /// Splits a line `Key:  value` whose key is unindented and capitalised, as `describe` prints it.
-pub fn split_key(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_key(text: &str) -> Option<(&str, &str)> {
     if !text.starts_with(|c: char| c.is_ascii_uppercase()) {
         return None;
     }

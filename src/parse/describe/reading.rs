@@ -28,7 +28,7 @@ const MAX_LINES: usize = 200_000;
 /// How many lines back to look for the event that the output of a failed mount continues.
 const MAX_MOUNT_LINES: usize = 12;
 
-pub struct DescribeReading {
+pub(crate) struct DescribeReading {
     context: Context,
     /// The indentation of the first line, and thus of all lines.
     base: usize,
@@ -89,7 +89,7 @@ fn is_section(text: &str) -> bool {
 
 impl DescribeReading {
     /// Starts at an object's name, or in the middle of a description.
-    pub fn new(look: Lookahead<'_>, context: &Context) -> Self {
+    pub(crate) fn new(look: Lookahead<'_>, context: &Context) -> Self {
         let text = look.text(0);
         let fragment = !begins_object(look, indent(text));
         // A fragment may begin deep inside an object.
@@ -336,7 +336,7 @@ fn quotas(it: &Described) -> Vec<Described> {
 }
 
 /// Whether an object's description begins at the first line ahead, with the indentation `base`.
-pub fn begins_object(look: Lookahead<'_>, base: usize) -> bool {
+pub(crate) fn begins_object(look: Lookahead<'_>, base: usize) -> bool {
     let text = look.text(0);
     let Some(value) = text.trim_start().strip_prefix("Name:") else { return false };
     let name = value.trim();
@@ -354,7 +354,7 @@ pub fn indent(text: &str) -> usize {
 }
 
 /// The label for the description of one named object.
-pub(crate) fn description_of(name: &str) -> Phrase {
+pub fn description_of(name: &str) -> Phrase {
     phrase!("describe output for {name}", "{name} 的详细信息", name = name)
 }
 

@@ -17,7 +17,7 @@ const ENDS: &[(&str, &[&str])] = &[
 ];
 
 /// Whether the lines of one object have lost their indentation. `base` is that of the first line.
-pub fn is_flat(lines: &[String], base: usize) -> bool {
+pub(crate) fn is_flat(lines: &[String], base: usize) -> bool {
     let deepest = lines.iter().map(|line| line.len() - line.trim_start().len()).max().unwrap_or(0);
     let sections =
         lines.iter().filter_map(|line| split_key(line.trim())).filter(|(key, value)| value.is_empty() && TOP.contains(key)).count();
@@ -27,7 +27,7 @@ pub fn is_flat(lines: &[String], base: usize) -> bool {
 }
 
 /// The lines, indented as describe prints them.
-pub fn unflatten(lines: &[String]) -> Vec<String> {
+pub(crate) fn unflatten(lines: &[String]) -> Vec<String> {
     let mut state = Depths::default();
     lines.iter().map(|line| format!("{}{}", " ".repeat(state.depth(line.trim()) * 2), line.trim())).collect()
 }

@@ -20,17 +20,17 @@ use crate::parse::format::{Context, Format, Opened, Part};
 
 pub(crate) const FORMAT: Alerts = Alerts;
 /// The resource of such a block.
-pub(crate) const ALERTS: &str = "alerts";
+pub const ALERTS: &str = "alerts";
 
 pub(crate) struct Alerts;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alert {
-    pub(crate) name: Seen<String>,
-    pub(crate) namespace: Option<Seen<String>>,
-    pub(crate) object: Option<(Kind, Seen<String>)>,
-    pub(crate) description: Option<Seen<String>>,
-    pub(crate) is_firing: bool,
+    pub name: Seen<String>,
+    pub namespace: Option<Seen<String>>,
+    pub object: Option<(Kind, Seen<String>)>,
+    pub description: Option<Seen<String>>,
+    pub is_firing: bool,
 }
 
 impl Format for Alerts {

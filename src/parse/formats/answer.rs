@@ -11,11 +11,11 @@ use porthole_base::phrase;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 
-pub const FORMAT: Answer = Answer;
+pub(crate) const FORMAT: Answer = Answer;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Answer;
+pub(crate) struct Answer;
 
 /// Whether the answer is yes; `None` if the line is not an answer.
 fn parse_answer(line: &str) -> Option<bool> {

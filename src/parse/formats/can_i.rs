@@ -21,18 +21,18 @@ use crate::parse::record::{Level, LogLine, LogOf, Message, MessageClass, Record}
 use crate::parse::table::header::header;
 
 /// Output about kubectl itself rather than about the cluster.
-pub const FORMAT: Shapes = Shapes(SHAPES);
+pub(crate) const FORMAT: Shapes = Shapes(SHAPES);
 
 /// Describes the output of `-o jsonpath` and templates, whose values have no known meaning.
-pub(crate) const REQUESTED_VALUES: Text = text!("requested values", "所查询的值");
+pub const REQUESTED_VALUES: Text = text!("requested values", "所查询的值");
 
 /// Outputs whose lines are only counted.
 #[derive(Clone, Copy)]
-pub struct Shapes(pub &'static [Shape]);
+pub(crate) struct Shapes(pub &'static [Shape]);
 
 /// One kind of output.
 #[derive(Clone, Copy)]
-pub struct Shape {
+pub(crate) struct Shape {
     /// Whether it begins at the first line ahead.
     pub begins: fn(Lookahead<'_>, &Context) -> bool,
     /// Whether a line belongs to it. The first line always does.

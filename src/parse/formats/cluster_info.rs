@@ -12,11 +12,11 @@ use crate::parse::cell::url;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Address, Record};
 
-pub const FORMAT: ClusterInfo = ClusterInfo;
+pub(crate) const FORMAT: ClusterInfo = ClusterInfo;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct ClusterInfo;
+pub(crate) struct ClusterInfo;
 
 const RUNS_AT: &str = " is running at ";
 

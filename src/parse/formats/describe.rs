@@ -19,11 +19,11 @@ use crate::parse::describe::keys::{CONTAINER, STATE, TOP, is_heartbeats, split_k
 use crate::parse::describe::reading::{DescribeReading, begins_object, indent};
 use crate::parse::format::{Context, Format, Opened};
 
-pub const FORMAT: Describe = Describe;
+pub(crate) const FORMAT: Describe = Describe;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Describe;
+pub(crate) struct Describe;
 
 /// How many of the lines ahead must be keys of a description before text without `Name:` is taken for one.
 const LOOKAHEAD: usize = 8;

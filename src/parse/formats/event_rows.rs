@@ -17,11 +17,11 @@ use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
 use crate::parse::table::counted::count_phrase;
 
-pub const FORMAT: EventRows = EventRows;
+pub(crate) const FORMAT: EventRows = EventRows;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct EventRows;
+pub(crate) struct EventRows;
 
 /// Beginnings of messages that are pasted alone, with the reason of their event. Sources: kube-scheduler; pkg/kubelet, kuberuntime and
 /// images.

@@ -26,14 +26,14 @@ use crate::parse::table::header::header;
 use crate::parse::table::kinds::{identify, printed};
 use crate::parse::unit::UnitReader;
 
-pub mod crictl;
+pub(crate) mod crictl;
 pub(crate) mod etcdctl;
-pub mod helm;
+pub(crate) mod helm;
 pub(super) mod http;
 mod inspection;
 mod lookup;
-pub mod machine;
-pub mod sign;
+pub(crate) mod machine;
+pub(crate) mod sign;
 mod status;
 
 use crictl::Containers;
@@ -45,11 +45,11 @@ use machine::Machine;
 use sign::Sign;
 use status::States;
 
-pub const FORMAT: Foreign = Foreign;
+pub(crate) const FORMAT: Foreign = Foreign;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Foreign;
+pub(crate) struct Foreign;
 
 /// Formats that end another program's output even without a blank line between. Formats recognised by single cells are not among them.
 const OTHERS: &[&dyn Format] = &[

@@ -3,11 +3,11 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened};
 
-pub const FORMAT: Headless = Headless;
+pub(crate) const FORMAT: Headless = Headless;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Headless;
+pub(crate) struct Headless;
 
 impl Format for Headless {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {

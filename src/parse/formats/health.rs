@@ -13,14 +13,14 @@ use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Check, Record};
 
-pub const FORMAT: Health = Health;
+pub(crate) const FORMAT: Health = Health;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Health;
+pub(crate) struct Health;
 
 /// The endpoints. The last line of an answer begins with their name.
-pub const ENDS: &[&str] = &["readyz", "livez", "healthz"];
+pub(crate) const ENDS: &[&str] = &["readyz", "livez", "healthz"];
 
 /// A line without the words that kubectl puts before a failing server's answer.
 fn bare(line: &str) -> &str {

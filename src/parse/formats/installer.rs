@@ -80,7 +80,7 @@ fn is_step(text: &str) -> bool {
 }
 
 /// Whether a line begins the result of a failed Ansible task.
-pub(crate) fn is_failed_task(line: &str) -> bool {
+pub fn is_failed_task(line: &str) -> bool {
     failed_command::strip_failure_mark(line).is_some()
 }
 

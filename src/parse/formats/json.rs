@@ -10,11 +10,11 @@ use crate::parse::log::shapes::json::is_json_log;
 use crate::parse::objects::json_lines::JsonLines;
 use crate::parse::objects::json_text::JsonText;
 
-pub const FORMAT: Json = Json;
+pub(crate) const FORMAT: Json = Json;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Json;
+pub(crate) struct Json;
 
 /// How many lines ahead are checked for quoting and colours.
 const LOOKAHEAD: usize = 16;

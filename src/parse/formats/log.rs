@@ -12,11 +12,11 @@ use crate::parse::log::begin::{LogEvidence, detect_log};
 use crate::parse::log::containers::{ContainerLogs, PrefixedLogs, container_in_prefix};
 use crate::parse::log::reading::LogReading;
 
-pub const FORMAT: Log = Log;
+pub(crate) const FORMAT: Log = Log;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Log;
+pub(crate) struct Log;
 
 impl Format for Log {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {

@@ -14,7 +14,7 @@ use crate::parse::formats::can_i::{Shape, Shapes};
 use crate::parse::kubectl_command::plural;
 
 /// Names of objects.
-pub const FORMAT: Shapes = Shapes(&[Shape {
+pub(crate) const FORMAT: Shapes = Shapes(&[Shape {
     begins,
     goes_on: |line| object(line).is_some(),
     counts: |_| true,

@@ -16,7 +16,7 @@ use crate::parse::message::is_notice;
 use crate::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 
 /// Answers to commands that change something.
-pub const FORMAT: Shapes = Shapes(&[
+pub(crate) const FORMAT: Shapes = Shapes(&[
     Shape {
         begins: |look, _| history(look),
         // `rollout history --revision` prints the template of that revision.
@@ -94,7 +94,7 @@ fn object(line: &str) -> Option<&str> {
 }
 
 /// Kind and name of the object that a line reports as deleted.
-pub fn deleted(line: &str) -> Option<(&str, &str)> {
+pub(crate) fn deleted(line: &str) -> Option<(&str, &str)> {
     let line = line.trim();
     let outcome = object(line)?;
     let (kind, name) = line.strip_suffix(outcome)?.trim_end().split_once([' ', '/'])?;

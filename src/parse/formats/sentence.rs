@@ -23,10 +23,10 @@ use crate::parse::log::shapes::line;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 
 /// Messages of programs. Not in `formats!`: it is tried only for lines that no format recognises.
-pub const FORMAT: Sentence = Sentence;
+pub(crate) const FORMAT: Sentence = Sentence;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Sentence;
+pub(crate) struct Sentence;
 
 /// How many lines a wrapped sentence may span.
 const MAX_LINES: usize = 3;
@@ -131,12 +131,12 @@ fn is_setting(text: &str) -> bool {
 }
 
 /// The id of the catalogue entry that explains a sentence.
-pub fn sentence_meaning(text: &str) -> Option<&'static str> {
+pub(crate) fn sentence_meaning(text: &str) -> Option<&'static str> {
     find(text, Circumstances::default()).map(|it| it.entry.id)
 }
 
 /// A sentence wrapped over lines that mean nothing by themselves, with the number of lines.
-pub fn join_wrapped_sentence(look: Lookahead<'_>) -> Option<(String, &'static str, usize)> {
+pub(crate) fn join_wrapped_sentence(look: Lookahead<'_>) -> Option<(String, &'static str, usize)> {
     let mut text = look.text(0).trim().to_owned();
     let max_lines = (0..MAX_LINES.min(look.len())).take_while(|at| !look.is_data(*at)).count();
     for lines in 2..=max_lines {
@@ -155,7 +155,7 @@ pub fn join_wrapped_sentence(look: Lookahead<'_>) -> Option<(String, &'static st
 }
 
 /// Emits the meaning of a line that another format would skip.
-pub fn emit_sentence(text: &str, span: Span, sink: &mut dyn Sink) {
+pub(crate) fn emit_sentence(text: &str, span: Span, sink: &mut dyn Sink) {
     if let Some(meaning) = find(text, Circumstances::default()).filter(|it| it.entry.harm != Harm::None) {
         let message = truncate(text.trim());
         sink.record(Record::Log(LogLine {
@@ -170,7 +170,7 @@ pub fn emit_sentence(text: &str, span: Span, sink: &mut dyn Sink) {
 }
 
 /// Emits a vague report of a problem. The text is kept only if it reads like a program's message, not like the author's own words.
-pub fn trouble(look: Lookahead<'_>, sink: &mut dyn Sink) {
+pub(crate) fn trouble(look: Lookahead<'_>, sink: &mut dyn Sink) {
     let text = look.text(0).trim();
     let message = if is_of_people(text) || !is_sentence(text) { "" } else { truncate(text) };
     let of = LogOf { program: Some(PEOPLE), ..LogOf::default() };

@@ -14,11 +14,11 @@ use crate::parse::formats::sentence::{emit_sentence, join_wrapped_sentence, sent
 use crate::parse::message::{REMARK, classify, describe_message, is_notice};
 use crate::parse::record::{Message, MessageClass, Record};
 
-pub const FORMAT: ServerMessage = ServerMessage;
+pub(crate) const FORMAT: ServerMessage = ServerMessage;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct ServerMessage;
+pub(crate) struct ServerMessage;
 
 impl Format for ServerMessage {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {

@@ -10,11 +10,11 @@ use crate::parse::format::{Context, Format, Opened};
 use crate::parse::table::header::header;
 use crate::parse::table::reading::TableReading;
 
-pub const FORMAT: Table = Table;
+pub(crate) const FORMAT: Table = Table;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Table;
+pub(crate) struct Table;
 
 impl Format for Table {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {

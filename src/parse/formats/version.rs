@@ -12,11 +12,11 @@ use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Record, Version};
 
-pub const FORMAT: Versions = Versions;
+pub(crate) const FORMAT: Versions = Versions;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Versions;
+pub(crate) struct Versions;
 
 /// How many lines a wrapped `version.Info{…}` may span.
 const MAX_LINES: usize = 12;

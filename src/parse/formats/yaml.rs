@@ -15,11 +15,11 @@ use crate::parse::objects::yaml_key::split_yaml_key;
 use crate::parse::objects::yaml_lines::YamlLines;
 use crate::parse::objects::yaml_manifest::is_mistyped_key;
 
-pub const FORMAT: Yaml = Yaml;
+pub(crate) const FORMAT: Yaml = Yaml;
 
 /// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
-pub struct Yaml;
+pub(crate) struct Yaml;
 
 /// Keys with which an object or a fragment begins.
 const FIRST_KEYS: &[&str] = &[

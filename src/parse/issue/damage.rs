@@ -18,7 +18,7 @@ pub(crate) fn shows_failure(line: &str) -> bool {
 }
 
 /// The message for a failure that belongs to no object.
-pub(crate) fn unused_failure() -> Phrase {
+pub fn unused_failure() -> Phrase {
     phrase!(
         "This line shows a failure but could not be matched to a container. The copy may be wrapped or may have lost its indentation. \
             Save the output to a file and open that file.",
@@ -52,7 +52,7 @@ pub(crate) fn resembles_row(line: &str) -> bool {
 }
 
 /// The message for such a line.
-pub(crate) fn damaged_row() -> Phrase {
+pub fn damaged_row() -> Phrase {
     phrase!(
         "This line looks like a damaged row of the table above. Copy the output again as text.",
         "这一行像是上方表格中已损坏的一行。请重新以文本形式复制该输出。",

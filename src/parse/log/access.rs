@@ -24,7 +24,7 @@ use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::message_of_line;
 use crate::parse::record::Level;
 
-pub(crate) const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS"];
+pub const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS"];
 /// These are also ordinary verbs, so in a text they count only beside a target and a status.
 const LOWER_CASE_METHODS: [&str; 7] = ["get", "post", "put", "patch", "delete", "head", "options"];
 /// Path segments that probes and monitoring request.
@@ -34,7 +34,7 @@ const PROBE_PATHS: [&str; 12] =
 const CALL_WORDS: [&str; 12] =
     ["call", "calling", "called", "outgoing", "outbound", "upstream", "fetch", "fetching", "retry", "retrying", "returned", "got"];
 /// Deeper segments do not make another route, and a longer one is an id.
-pub(crate) const MAX_SEGMENTS: usize = 5;
+pub const MAX_SEGMENTS: usize = 5;
 const MAX_SEGMENT_LEN: usize = 24;
 /// How many requests may wait for the line with their result.
 const MAX_OPEN: usize = 32;
@@ -42,28 +42,28 @@ const MAX_OPEN: usize = 32;
 /// What a line does not show is empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Request<'a> {
-    pub(crate) method: &'a str,
-    pub(crate) path: &'a str,
+    pub method: &'a str,
+    pub path: &'a str,
     /// 0 in a line that only announces a request.
-    pub(crate) status: u16,
+    pub status: u16,
     /// What a proxy calls the target of the request, or else its address.
-    pub(crate) backend: &'a str,
+    pub backend: &'a str,
     /// The address and port to which a proxy has passed it, if it also names the backend.
-    pub(crate) upstream: &'a str,
-    pub(crate) client: &'a str,
-    pub(crate) millis: Option<u32>,
+    pub upstream: &'a str,
+    pub client: &'a str,
+    pub millis: Option<u32>,
     /// A duration whose unit the line does not show.
-    pub(crate) bare_duration: &'a str,
+    pub bare_duration: &'a str,
     /// Joins the lines of one request.
-    pub(crate) id: &'a str,
+    pub id: &'a str,
     /// The number of the line that announced it, if that is another.
-    pub(crate) announced: Option<u32>,
-    pub(crate) is_probe: bool,
+    pub announced: Option<u32>,
+    pub is_probe: bool,
 }
 
 impl<'a> Request<'a> {
     /// The request that a line announces or answers.
-    pub(crate) fn read(line: &'a str, body: Body) -> Option<Self> {
+    pub fn read(line: &'a str, body: Body) -> Option<Self> {
         let has_method = body != Body::Klog && names_method(line);
         let in_fields = || (has_method || line.contains("tatus") || line.contains("_code")).then(|| fields::read(line)).flatten();
         let request = match body {
@@ -104,7 +104,7 @@ impl<'a> Request<'a> {
     }
 
     /// The path without its query, and with `*` for each id.
-    pub(crate) fn route(&self) -> String {
+    pub fn route(&self) -> String {
         self.segments().take(MAX_SEGMENTS + 1).map(|segment| if is_id(segment) { "*" } else { segment }).collect::<Vec<_>>().join("/")
     }
 
@@ -138,12 +138,12 @@ impl OpenRequests {
     }
 }
 
-pub(crate) fn is_probe_segment(segment: &str) -> bool {
+pub fn is_probe_segment(segment: &str) -> bool {
     PROBE_PATHS.contains(&segment.trim_start_matches('_'))
 }
 
 /// `v2` is a version, and `~2` stands for a word in a shared line.
-pub(crate) fn is_id(segment: &str) -> bool {
+pub fn is_id(segment: &str) -> bool {
     let is_numbered_word = segment.strip_prefix(['v', '~']).is_some_and(|number| number.parse::<u16>().is_ok());
     !is_numbered_word
         && (segment.len() > MAX_SEGMENT_LEN || !segment.bytes().all(|byte| byte.is_ascii_alphabetic() || b"-_.".contains(&byte)))

@@ -16,7 +16,7 @@ use crate::parse::record::{Level, MessageClass};
 
 /// Why lines are taken for a log. This also decides where the log ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LogEvidence {
+pub(crate) enum LogEvidence {
     /// A start marker: the log lasts until the end marker.
     Block,
     /// The command: the log lasts until the next command.
@@ -53,7 +53,7 @@ const KUBECTL_SOURCES: &[&str] = &[
 ];
 
 /// How a log is recognised at the first line ahead; `None` if there is none.
-pub fn detect_log(look: Lookahead<'_>, context: &Context) -> Option<LogEvidence> {
+pub(crate) fn detect_log(look: Lookahead<'_>, context: &Context) -> Option<LogEvidence> {
     let text = look.text(0);
     if section_start(text).is_some() {
         return Some(LogEvidence::Block);
@@ -105,7 +105,7 @@ fn is_by_shape(look: Lookahead<'_>) -> bool {
 }
 
 /// Whether an unrecognised first line is what a program prints before its first log line with a timestamp.
-pub fn is_log_preamble(look: Lookahead<'_>, context: &Context) -> bool {
+pub(crate) fn is_log_preamble(look: Lookahead<'_>, context: &Context) -> bool {
     let text = look.text(0);
     // A line ending in a colon or full stop is the author's introduction.
     if look.is_data(0) || is_prose(text) || text.trim_end().ends_with([':', '.', '?', '!']) {
@@ -123,7 +123,7 @@ fn is_from_kubectl(text: &str) -> bool {
 }
 
 /// Whether kubectl printed an error of its own instead of the log.
-pub fn is_answer(text: &str) -> bool {
+pub(crate) fn is_answer(text: &str) -> bool {
     let text = text.trim();
     let own = [
         NOT_COLLECTED,
@@ -151,6 +151,6 @@ pub fn is_answer(text: &str) -> bool {
 }
 
 /// Whether a line is a sentence of the author between outputs. Chinese sentences are recognised by their punctuation.
-pub fn is_prose(text: &str) -> bool {
+pub(crate) fn is_prose(text: &str) -> bool {
     !text.is_ascii() && text.contains(['，', '。', '；', '：', '？']) && line(text).is_none()
 }

@@ -4,10 +4,10 @@ use porthole_base::time::MONTHS;
 use porthole_base::time::Stamp;
 
 /// Keys that hold the time in structured logs.
-pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];
+pub(crate) const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];
 
 /// Whether a text begins with a pattern: `9` is a digit, `_` a digit or space, `A` a letter, `*` a `T` or space, anything else itself.
-pub fn matches_pattern(text: &str, pattern: &str) -> bool {
+pub(crate) fn matches_pattern(text: &str, pattern: &str) -> bool {
     let bytes = text.as_bytes();
     bytes.len() >= pattern.len()
         && bytes.iter().zip(pattern.bytes()).all(|(byte, sign)| match sign {
@@ -24,7 +24,7 @@ const ISO_DATE: &str = "9999-99-99T99:99:99";
 const DATES: [&str; 5] = ["9999-99-99*99:99:99", "9999/99/99*99:99:99", "9999.99.99 99:99:99", "99/99/99 99:99:99", "99-AAA-9999 99:99:99"];
 
 /// Splits a text after the date and time at its start, including fraction and zone.
-pub fn date_time(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn date_time(text: &str) -> Option<(&str, &str)> {
     if !text.starts_with(|c: char| c.is_ascii_digit()) {
         return None;
     }
@@ -40,20 +40,20 @@ fn has_iso_date(text: &str) -> bool {
 }
 
 /// Splits a text after the time of day at its start: `10:00:00.123`.
-pub fn time_of_day(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn time_of_day(text: &str) -> Option<(&str, &str)> {
     const TIME: &str = "99:99:99";
     matches_pattern(text, TIME).then(|| text.split_at_checked(after_fraction(text, TIME.len()))).flatten()
 }
 
 /// Splits a text after a syslog date: `Oct 28 12:27:41`, `Oct 28 12:27:41.265038`.
-pub fn syslog(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn syslog(text: &str) -> Option<(&str, &str)> {
     const DATE: &str = "AAA _9 99:99:99";
     let month = MONTHS.contains(&text.get(..3)?);
     (month && matches_pattern(text, DATE)).then(|| text.split_at_checked(after_fraction(text, DATE.len()))).flatten()
 }
 
 /// The same in a Chinese locale, `8月 13 06:00:04`, also if the month was not copied: `13 06:00:04`.
-pub fn syslog_chinese(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn syslog_chinese(text: &str) -> Option<(&str, &str)> {
     const DATE: &str = "_9 99:99:99";
     let day = match text.split_once('月') {
         Some((month, rest)) if month.len() <= 2 => rest.strip_prefix(' ')?,
@@ -64,7 +64,7 @@ pub fn syslog_chinese(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Whether a text begins with a date as `dmesg -T` writes it: `Tue Nov 23 20:00:00 2026`.
-pub fn weekday(text: &str) -> bool {
+pub(crate) fn weekday(text: &str) -> bool {
     matches_pattern(text, "AAA AAA _9 99:99:99 9999")
 }
 
@@ -95,7 +95,7 @@ fn after_zone(text: &str, at: usize) -> usize {
 }
 
 /// The instant of a time, if it is complete; `rest` is the text after it, which may hold the zone.
-pub fn stamp(time: &str, rest: &str) -> Option<Stamp> {
+pub(crate) fn stamp(time: &str, rest: &str) -> Option<Stamp> {
     if time.len() < 19 || time.as_bytes().get(4) != Some(&b'-') {
         return epoch(time);
     }

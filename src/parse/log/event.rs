@@ -16,14 +16,14 @@ const CALLER: usize = 30;
 
 /// A Warning event in a log.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Logged<'a> {
+pub(crate) struct Logged<'a> {
     pub reason: &'a str,
     /// Its message, after the object it is about: `Pod/shop/web-1 …`.
     pub message: String,
 }
 
 /// The Warning event on a line, if there is one.
-pub fn warning<'a>(line: &Line<'a>) -> Option<Logged<'a>> {
+pub(crate) fn warning<'a>(line: &Line<'a>) -> Option<Logged<'a>> {
     if line.body == Body::Json {
         return of_runtime(line.rest);
     }

@@ -39,7 +39,7 @@ const WORDS: &[(&str, Level)] = &[
 const NO_ERROR: [&str; 10] = ["", "0", "nil", "<nil>", "null", "none", "None", "undefined", "false", "true"];
 
 /// The level with that name, in any case; `None` if there is none.
-pub fn level_of_word(text: &str) -> Option<Level> {
+pub(crate) fn level_of_word(text: &str) -> Option<Level> {
     if text.is_empty() || text.len() > MAX_LEVEL_LEN {
         return None;
     }
@@ -47,12 +47,12 @@ pub fn level_of_word(text: &str) -> Option<Level> {
 }
 
 /// The level with that name in capitals: `error` may be any word of a message, `ERROR` hardly ever is.
-pub fn capitals(text: &str) -> Option<Level> {
+pub(crate) fn capitals(text: &str) -> Option<Level> {
     text.bytes().all(|byte| byte.is_ascii_uppercase()).then(|| level_of_word(text)).flatten()
 }
 
 /// The one-letter level of klog, capnslog and similar loggers.
-pub fn level_of_letter(letter: u8) -> Option<Level> {
+pub(crate) fn level_of_letter(letter: u8) -> Option<Level> {
     match letter {
         b'I' | b'N' => Some(Level::Info),
         b'W' => Some(Level::Warning),
@@ -64,7 +64,7 @@ pub fn level_of_letter(letter: u8) -> Option<Level> {
 }
 
 /// The level in a field of JSON or logfmt: a word, a letter, or a number as written by bunyan and pino.
-pub fn level_of_field(value: &str) -> Option<Level> {
+pub(crate) fn level_of_field(value: &str) -> Option<Level> {
     let number = |value: &str| match value.parse::<u32>().ok()? {
         10 | 20 => Some(Level::Debug),
         30 => Some(Level::Info),

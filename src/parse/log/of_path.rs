@@ -4,7 +4,7 @@ use porthole_base::strings::is_generated;
 
 /// The owner of a log, according to its path.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct OfPath<'a> {
+pub(crate) struct OfPath<'a> {
     /// Whether the path alone proves that the file is a log. Otherwise the content decides as well.
     pub sure: bool,
     /// The pod's namespace.
@@ -16,7 +16,7 @@ pub struct OfPath<'a> {
 }
 
 /// The owner of a log according to its path; `None` if the path does not look like that of a log.
-pub fn of_path(path: &str) -> Option<OfPath<'_>> {
+pub(crate) fn of_path(path: &str) -> Option<OfPath<'_>> {
     // A cheap test first, because this runs for every unrecognised line.
     if !path.contains("log") && !path.contains("journald") {
         return None;

@@ -16,7 +16,7 @@ use crate::parse::record::LogOf;
 const LOOKAHEAD: usize = 24;
 
 /// Pod and container, or host and program.
-pub struct Owner {
+pub(crate) struct Owner {
     /// The pod's namespace.
     pub namespace: Option<Rc<str>>,
     /// The pod; for a journal, the host.
@@ -32,7 +32,7 @@ pub struct Owner {
 
 impl Owner {
     /// The owner of a log that begins at the first line ahead.
-    pub fn new(how: LogEvidence, look: Lookahead<'_>, context: &Context) -> Self {
+    pub(crate) fn new(how: LogEvidence, look: Lookahead<'_>, context: &Context) -> Self {
         let text = look.text(0);
         let path = || of_path(&context.path).unwrap_or_default();
         let (namespace, name, program) = match how {
@@ -54,12 +54,12 @@ impl Owner {
     }
 
     /// A program in a pod can write lines in syslog's form. Their host is no node.
-    pub fn without_own_host<'a>(&self, line: Line<'a>) -> Line<'a> {
+    pub(crate) fn without_own_host<'a>(&self, line: Line<'a>) -> Line<'a> {
         if self.is_pod || !line.pod.is_empty() { Line { host: "", ..line } } else { line }
     }
 
     /// The owner of one line.
-    pub fn owner_of<'a>(&'a self, line: &Line<'a>) -> LogOf<'a> {
+    pub(crate) fn owner_of<'a>(&'a self, line: &Line<'a>) -> LogOf<'a> {
         let of = LogOf { namespace: self.namespace.as_deref(), name: self.name.as_deref(), program: self.program.as_deref() };
         match named_owner(line) {
             Some((name, program)) if line.host.is_empty() => LogOf { name: Some(name), program: Some(program), ..of },
@@ -69,7 +69,7 @@ impl Owner {
     }
 
     /// Notes the owner that a line names. If all lines agree, it is the owner of the log.
-    pub fn note(&mut self, line: &Line<'_>) {
+    pub(crate) fn note(&mut self, line: &Line<'_>) {
         let Some((name, program)) = named_owner(line).filter(|_| !self.mixed) else { return };
         let same = |have: &Option<Rc<str>>, value: &str| have.as_deref() == Some(value);
         if same(&self.name, name) && same(&self.program, program) {

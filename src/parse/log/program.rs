@@ -62,7 +62,7 @@ const NAMED: &[&str] = &[
 const NOT: &[&str] = &["etcd-operator", "etcd-guard", "etcd-quorum-guard", "kube-apiserver-operator", "kube-apiserver-guard"];
 
 /// The program that wrote a line, if its source file identifies it.
-pub fn program_of_line(line: &Line<'_>) -> Option<&'static str> {
+pub(crate) fn program_of_line(line: &Line<'_>) -> Option<&'static str> {
     let caller = match line.body {
         Body::Klog => klog::split_klog(line.rest)?.0.split(':').next()?,
         Body::Json => Pairs::new(line.rest).find(|(key, _)| *key == "caller")?.1,
@@ -78,7 +78,7 @@ pub fn program_of_line(line: &Line<'_>) -> Option<&'static str> {
 }
 
 /// The program that runs in a pod, by the pod's name.
-pub fn program_of_pod(pod: &str) -> Option<&'static str> {
+pub(crate) fn program_of_pod(pod: &str) -> Option<&'static str> {
     let after = |name: &str| pod.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with('-'));
     NAMED.iter().copied().find(|name| after(name)).filter(|_| !NOT.iter().any(|name| after(name)))
 }

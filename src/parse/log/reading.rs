@@ -55,7 +55,7 @@ enum Last {
 }
 
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about the lines so far")]
-pub struct LogReading {
+pub(crate) struct LogReading {
     how: LogEvidence,
     context: Context,
     owner: Owner,
@@ -96,7 +96,7 @@ pub struct LogReading {
 
 impl LogReading {
     /// A log that begins at the first line ahead.
-    pub fn new(how: LogEvidence, look: Lookahead<'_>, context: &Context) -> Self {
+    pub(crate) fn new(how: LogEvidence, look: Lookahead<'_>, context: &Context) -> Self {
         Self {
             how,
             // Used to find out whether another format begins here. The path would always answer "a log".

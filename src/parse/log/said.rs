@@ -132,7 +132,7 @@ impl<'a> Parts<'a> {
 }
 
 /// Appends a quoted string of JSON or Go, unescaped.
-pub fn unescape(text: &str, out: &mut String) {
+pub(crate) fn unescape(text: &str, out: &mut String) {
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('\\') {
         out.push_str(before);

@@ -5,7 +5,7 @@ use crate::ingest::window::Lookahead;
 use crate::parse::log::shapes::line;
 
 /// Namespace, pod and container from a start marker: `==== START logs for container etcd of pod kube-system/etcd-1 ====`.
-pub fn section_start(text: &str) -> Option<(&str, &str, &str)> {
+pub(crate) fn section_start(text: &str) -> Option<(&str, &str, &str)> {
     let inside = text.trim().strip_prefix("==== START logs for container ")?;
     let (container, pod) = inside.trim_end_matches([' ', '=']).split_once(" of pod ")?;
     let (namespace, name) = pod.split_once('/')?;
@@ -13,7 +13,7 @@ pub fn section_start(text: &str) -> Option<(&str, &str, &str)> {
 }
 
 /// Whether this is the end marker.
-pub fn is_section_end(text: &str) -> bool {
+pub(crate) fn is_section_end(text: &str) -> bool {
     text.trim_start().starts_with("==== END logs for container ")
 }
 
@@ -21,13 +21,13 @@ pub fn is_section_end(text: &str) -> bool {
 const NO_LOGS: &[&str] = &["Audit", "container status", "describe nodes", "kernel"];
 
 /// The text of a section heading: `==> etcd [a1b2c3] <==`.
-pub fn heading(text: &str) -> Option<&str> {
+pub(crate) fn heading(text: &str) -> Option<&str> {
     let text = text.trim();
     text.strip_prefix("* ").unwrap_or(text).strip_prefix("==> ")?.strip_suffix(" <==")
 }
 
 /// The program or file of a section that is a log.
-pub fn headed(text: &str) -> Option<&str> {
+pub(crate) fn headed(text: &str) -> Option<&str> {
     let heading = heading(text)?;
     if heading == "Last Start" {
         return Some("minikube");
@@ -53,7 +53,7 @@ const UNITS: &[&str] = &[
 
 /// The unit shown by `systemctl status`, if its log follows or it is not running: `● kubelet.service - kubelet: The Kubernetes Node
 /// Agent`.
-pub fn unit(look: Lookahead<'_>) -> Option<&str> {
+pub(crate) fn unit(look: Lookahead<'_>) -> Option<&str> {
     let rest = look.text(0).trim_start().strip_prefix(['●', '○', '×', '↻', '*'])?.strip_prefix(' ')?;
     let (name, _) = rest.split_once(".service")?;
     if name.is_empty() || name.contains(' ') {

@@ -4,14 +4,14 @@ use crate::parse::log::access::Request;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::record::Level;
 
-pub mod bracketed;
-pub mod dated;
-pub mod json;
-pub mod klog;
-pub mod leveled;
-pub mod logfmt;
-pub mod plain;
-pub mod syslog;
+pub(crate) mod bracketed;
+pub(crate) mod dated;
+pub(crate) mod json;
+pub(crate) mod klog;
+pub(crate) mod leveled;
+pub(crate) mod logfmt;
+pub(crate) mod plain;
+pub(crate) mod syslog;
 
 /// How deeply formats may be nested: the container runtime, syslog and the program may each add a prefix.
 const MAX_DEPTH: u8 = 4;
@@ -29,7 +29,7 @@ pub fn line(text: &str) -> Option<Line<'_>> {
 }
 
 /// Parses a line or the rest of one; returns whether a format matched.
-pub fn shape<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
+pub(crate) fn shape<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     if depth > MAX_DEPTH {
         return false;
     }
@@ -50,7 +50,7 @@ pub fn shape<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
 }
 
 /// Parses the text after a recognised prefix: another format, or the message.
-pub fn read_inner<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) {
+pub(crate) fn read_inner<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) {
     if !shape(text, line, depth + 1) {
         line.rest = text;
     }

@@ -24,7 +24,7 @@ pub(crate) fn clock_of(text: &str, line: &Line<'_>) -> Option<Clock> {
 }
 
 /// `04/Mar/2026:09:10:00 +0000` before the request of an access line. Some servers leave out the zone.
-pub(crate) fn common_log_time(text: &str) -> Option<&str> {
+pub fn common_log_time(text: &str) -> Option<&str> {
     let before = text.split('"').next()?;
     let mut starts = before.match_indices('/').filter_map(|(at, _)| before.get(at.checked_sub(2)?..));
     let time = starts.find(|rest| matches_pattern(rest, "99/AAA/9999"))?;

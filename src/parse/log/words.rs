@@ -4,7 +4,7 @@ use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::phrase;
 
 /// "the log of etcd (kube-system/etcd-cp-1), 1,204 lines".
-pub fn describe_log(namespace: Option<&str>, name: Option<&str>, program: Option<&str>, lines: u32) -> Phrase {
+pub(crate) fn describe_log(namespace: Option<&str>, name: Option<&str>, program: Option<&str>, lines: u32) -> Phrase {
     let place = match (namespace, name) {
         (Some(namespace), Some(name)) => Some(format!("{namespace}/{name}")),
         (None, Some(name)) => Some(name.to_owned()),

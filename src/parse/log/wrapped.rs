@@ -56,11 +56,11 @@ pub(super) const CONTINUATIONS: &[&str] = &[
 /// not found
 /// ```
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Edge(Option<usize>);
+pub(crate) struct Edge(Option<usize>);
 
 impl Edge {
     /// Joins the log line ahead with its wrapped continuation. Returns the text and the number of lines.
-    pub fn joined(&mut self, look: Lookahead<'_>) -> Option<(String, usize)> {
+    pub(crate) fn joined(&mut self, look: Lookahead<'_>) -> Option<(String, usize)> {
         let width = self.0.unwrap_or(look.text(0).len());
         // A space at the edge is lost when a line is copied.
         let full = |at: usize| (width.saturating_sub(1)..=width).contains(&look.text(at).len());
@@ -111,7 +111,7 @@ fn stands_alone(text: &str) -> bool {
 
 /// A logfmt line that a terminal or chat wrapped, joined again, with the number of lines: `level=error msg="…"`, then
 /// `err="…"` below.
-pub fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
+pub(crate) fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
     let field = |text: &str| text.split_once('=').is_some_and(|(key, _)| !key.is_empty() && key.bytes().all(|it| it.is_ascii_alphabetic()));
     let mut whole = look.text(0).to_owned();
     let mut lines = 1;
@@ -129,7 +129,7 @@ pub fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
 }
 
 /// A line about a failed mount with the output of `mount`, which storage drivers log below it.
-pub fn with_output(look: Lookahead<'_>) -> Option<(String, usize)> {
+pub(crate) fn with_output(look: Lookahead<'_>) -> Option<(String, usize)> {
     static FAILED: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new("ount failed: "));
     let mut whole = Some(look.text(0)).filter(|it| FAILED.find(it.as_bytes()).is_some())?.to_owned();
     let mut lines = 1;

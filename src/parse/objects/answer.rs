@@ -16,7 +16,7 @@ use crate::parse::record::{Described, Level, LogLine, LogOf, Message, Places, Re
 const MAX_DEPTH: usize = 12;
 
 /// Emits the records for such a value and returns their number.
-pub fn emit_answer(value: Value<'_>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) -> u32 {
+pub(crate) fn emit_answer(value: Value<'_>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) -> u32 {
     let text = |key: &str| value.get(key).and_then(Value::str);
     if text("kind") == Some("Status") {
         let Some(message) = text("message").filter(|_| text("status") == Some("Failure")) else { return 0 };

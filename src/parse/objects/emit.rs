@@ -24,7 +24,7 @@ const MAX_ISSUES: usize = 5;
 
 /// The state of a run of objects that is being read.
 #[derive(Debug, Default)]
-pub struct Objects {
+pub(crate) struct Objects {
     /// The number of objects read.
     pub count: u32,
     resources: Common,
@@ -50,7 +50,7 @@ pub struct Objects {
 
 impl Objects {
     /// Emits an object or a list of objects. `list_kind` is the kind of the enclosing list.
-    pub fn take(&mut self, value: Value<'_>, list_kind: Option<&str>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) {
+    pub(crate) fn take(&mut self, value: Value<'_>, list_kind: Option<&str>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) {
         self.take_at(value, list_kind, places, context, sink, MAX_DEPTH);
     }
 
@@ -117,7 +117,7 @@ impl Objects {
     }
 
     /// Whether a list item has a name but no recognisable kind. It must then wait for the kind of the list, which may follow the items.
-    pub fn awaits(value: Value<'_>, context: &Context) -> bool {
+    pub(crate) fn awaits(value: Value<'_>, context: &Context) -> bool {
         let corrected = context.told.as_ref().is_some_and(|correction| correction.resource.is_some());
         !corrected && value.get("kind").is_none() && value.at("metadata.name").is_some() && kind_by_shape(value, &context.path).is_none()
     }
@@ -170,13 +170,13 @@ impl Objects {
     }
 
     /// Marks the list as incomplete if it has a `continue` token for the next page.
-    pub fn goes_on_elsewhere(&mut self, list: Value<'_>) {
+    pub(crate) fn goes_on_elsewhere(&mut self, list: Value<'_>) {
         let more = list.at("metadata.continue").and_then(Value::str);
         self.incomplete |= more.is_some_and(|it| !it.is_empty());
     }
 
     /// Completes the list and describes the part.
-    pub fn close(mut self, list_kind: Option<&str>, span: Span, context: &Context, sink: &mut dyn Sink) -> Part {
+    pub(crate) fn close(mut self, list_kind: Option<&str>, span: Span, context: &Context, sink: &mut dyn Sink) -> Part {
         if self.versions > 0 {
             return Part::new("version", self.versions, phrase!("kubectl and cluster versions", "kubectl 与集群的版本"));
         }
@@ -243,6 +243,6 @@ fn wrapped(value: Value<'_>) -> Option<Value<'_>> {
 }
 
 /// The label for a kubeconfig.
-pub fn configuration(contexts: u32) -> Phrase {
+pub(crate) fn configuration(contexts: u32) -> Phrase {
     phrase!("{n} kubeconfig ‹context|contexts›", "kubectl 配置中的上下文：{n} 个", n = contexts)
 }

@@ -13,7 +13,7 @@ use crate::parse::objects::json_text::{FILTER, broken, cut_off};
 use crate::parse::objects::lines::Lines;
 use crate::parse::record::Places as _;
 
-pub struct JsonLines {
+pub(crate) struct JsonLines {
     context: Context,
     objects: Objects,
     documents: Documents,
@@ -24,7 +24,7 @@ pub struct JsonLines {
 }
 
 impl JsonLines {
-    pub fn new(context: &Context) -> Self {
+    pub(crate) fn new(context: &Context) -> Self {
         Self {
             context: context.clone(),
             objects: Objects::default(),

@@ -25,7 +25,7 @@ const MAX_OBJECT_LEN: usize = 64 * 1024 * 1024;
 const MAX_ANSWER_LEN: usize = 4_000;
 
 /// JSON that begins at the first line ahead.
-pub struct JsonText {
+pub(crate) struct JsonText {
     context: Context,
     objects: Objects,
     documents: Documents,
@@ -37,7 +37,7 @@ pub struct JsonText {
 }
 
 impl JsonText {
-    pub fn new(context: &Context) -> Self {
+    pub(crate) fn new(context: &Context) -> Self {
         Self {
             context: context.clone(),
             objects: Objects::default(),
@@ -185,7 +185,7 @@ impl TextReading for JsonText {
 }
 
 /// Maps places to spans in raw text that begins at the given span.
-pub struct Straight(pub Span);
+pub struct Straight(pub(crate) Span);
 
 impl Places for Straight {
     fn span(&self, place: Place) -> Span {
@@ -206,7 +206,7 @@ impl Places for Straight {
 }
 
 /// The message for invalid JSON.
-pub fn broken() -> Phrase {
+pub(crate) fn broken() -> Phrase {
     phrase!(
         "The JSON is invalid here, so the rest of the document was skipped. It may have been edited by hand.",
         "这里不是合法的 JSON，因此没有读取该文档后面的内容。它可能被手工修改过。",
@@ -214,7 +214,7 @@ pub fn broken() -> Phrase {
 }
 
 /// The message for truncated JSON.
-pub fn cut_off() -> Phrase {
+pub(crate) fn cut_off() -> Phrase {
     phrase!(
         "The output is truncated here; the complete objects above were read. Save the output with `kubectl … > out.json` \
             and open that file.",

@@ -9,14 +9,14 @@ use crate::parse::record::Places;
 
 /// Cleaned lines as one text.
 #[derive(Clone, Debug, Default)]
-pub struct Lines {
+pub(crate) struct Lines {
     pub text: String,
     spans: Vec<Span>,
 }
 
 impl Lines {
     /// Adds the first line ahead.
-    pub fn push(&mut self, look: Lookahead<'_>) {
+    pub(crate) fn push(&mut self, look: Lookahead<'_>) {
         self.text.push_str(look.text(0));
         self.text.push('\n');
         self.spans.push(look.span(0));
@@ -29,17 +29,17 @@ impl Lines {
         self
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.text.clear();
         self.spans.clear();
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.spans.is_empty()
     }
 
     /// Removes the given number of bytes and lines from the front.
-    pub fn drop_front(&mut self, bytes: usize, lines: usize) {
+    pub(crate) fn drop_front(&mut self, bytes: usize, lines: usize) {
         self.text.drain(..bytes.min(self.text.len()));
         self.spans.drain(..lines.min(self.spans.len()));
     }
@@ -50,7 +50,7 @@ impl Lines {
     }
 
     /// The span of the last line.
-    pub fn last(&self) -> Span {
+    pub(crate) fn last(&self) -> Span {
         self.spans.last().copied().unwrap_or_default()
     }
 }

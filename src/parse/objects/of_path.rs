@@ -23,7 +23,7 @@ pub fn is_of_dump(path: &str) -> bool {
 }
 
 /// The folder of the dump that would have a file at this path. It is empty for the current folder.
-pub(crate) fn dump_folder(path: &str) -> Option<&str> {
+pub fn dump_folder(path: &str) -> Option<&str> {
     let depth = match path.rsplit('/').next()? {
         "nodes.json" => 1,
         "logs.txt" => 3,
@@ -36,7 +36,7 @@ pub(crate) fn dump_folder(path: &str) -> Option<&str> {
 }
 
 /// The namespace that the path names.
-pub fn namespace(path: &str) -> Option<&str> {
+pub(crate) fn namespace(path: &str) -> Option<&str> {
     if let Some((_, rest)) = path.split_once("namespaces/") {
         return rest.split_once('/').map(|(namespace, _)| namespace);
     }

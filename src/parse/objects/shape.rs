@@ -51,7 +51,7 @@ const FILES: &[(&str, &str)] = &[
 ];
 
 /// The kind according to the fields, else according to the file's path.
-pub fn kind_by_shape(value: Value<'_>, path: &str) -> Option<&'static str> {
+pub(crate) fn kind_by_shape(value: Value<'_>, path: &str) -> Option<&'static str> {
     // Any data may have one of these keys. Only events of old dumps have no metadata.
     let known = ["metadata", "spec", "status", "involvedObject"].iter().any(|key| value.get(key).is_some());
     let by_field = SHAPES.iter().find(|(path, _)| value.at(path).is_some()).map(|(_, kind)| *kind).filter(|_| known);

@@ -24,7 +24,7 @@ const MAX_REREAD_BYTES: usize = 8 << 20;
 /// The keys that every object has exactly once.
 const OPENING_KEYS: [&str; 3] = ["apiVersion", "kind", "metadata"];
 
-pub struct YamlLines {
+pub(crate) struct YamlLines {
     context: Context,
     objects: Objects,
     tree: Tree,
@@ -54,7 +54,7 @@ pub struct YamlLines {
 
 impl YamlLines {
     /// Begins at the first line ahead.
-    pub fn new(look: Lookahead<'_>, context: &Context) -> Self {
+    pub(crate) fn new(look: Lookahead<'_>, context: &Context) -> Self {
         let text = look.text(0);
         let fragment = !text.trim_start().starts_with(['a', 'k', 'i', '-']);
         Self {

@@ -23,7 +23,7 @@ const UNPROVEN_COST: u32 = 4;
 const MAX_COLUMN_COST: u32 = 16;
 
 /// Assigns the words of a line to the columns; returns whether they fit. `squeezed`: all gaps are a single space.
-pub fn align(line: &str, kinds: &[CellKind], squeezed: bool, cells: &mut Vec<Cell>) -> bool {
+pub(crate) fn align(line: &str, kinds: &[CellKind], squeezed: bool, cells: &mut Vec<Cell>) -> bool {
     assign(line, kinds, squeezed, cells).is_some()
 }
 
@@ -59,7 +59,7 @@ fn minimum_cost(words: &[Cell], kinds: &[CellKind]) -> usize {
 }
 
 /// The cost of assigning a line to columns, and how many columns are confirmed by their value; `None` if it does not fit.
-pub fn cost(line: &str, kinds: &[CellKind]) -> Option<(u32, usize)> {
+pub(crate) fn cost(line: &str, kinds: &[CellKind]) -> Option<(u32, usize)> {
     let mut cells = Vec::new();
     let cost = assign(line, kinds, false, &mut cells)?;
     let proofs = kinds.iter().zip(&cells).filter(|(kind, (from, to))| kind.proves(line.get(*from..*to).unwrap_or_default())).count();

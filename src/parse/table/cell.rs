@@ -4,7 +4,7 @@ use porthole_base::time::parse_age;
 
 /// The kind of cells of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CellKind {
+pub(crate) enum CellKind {
     /// A name; `kind/name` in tables of several kinds.
     Name,
     /// `5d3h`, `<unknown>`, `<invalid>`.
@@ -41,7 +41,7 @@ pub enum CellKind {
 
 /// What a cell of [`CellKind::Later`] looks like once it is filled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Later {
+pub(crate) enum Later {
     /// `pvc-0b1c2d3e`, or any name.
     Volume,
     /// `10Gi`.
@@ -68,7 +68,7 @@ impl Later {
 
 impl CellKind {
     /// From the header; where one header has several meanings, also from the resource.
-    pub fn of_column(column: &str, resource: &str) -> Self {
+    pub(crate) fn of_column(column: &str, resource: &str) -> Self {
         let event = resource == "events";
         match column {
             "NAME" if !event => Self::Name,
@@ -89,7 +89,7 @@ impl CellKind {
     }
 
     /// The same for rows without a header, where only the values identify the columns: stricter, and with the columns that may be empty.
-    pub fn of_headless_column(column: &str, resource: &str) -> Self {
+    pub(crate) fn of_headless_column(column: &str, resource: &str) -> Self {
         match (resource, column) {
             ("persistentvolumeclaims", "STATUS") => Self::OneOf("Pending|Bound|Lost|Terminating"),
             ("persistentvolumes", "STATUS") => Self::OneOf("Pending|Available|Bound|Released|Failed|Terminating"),
@@ -107,7 +107,7 @@ impl CellKind {
     }
 
     /// Whether a value is possible in such a column. Only names must not be empty.
-    pub fn accepts(self, cell: &str) -> bool {
+    pub(crate) fn accepts(self, cell: &str) -> bool {
         if cell.is_empty() {
             return self != Self::Name;
         }
@@ -144,12 +144,12 @@ impl CellKind {
     }
 
     /// Whether any value of such a column could identify it.
-    pub fn may_prove(self) -> bool {
+    pub(crate) fn may_prove(self) -> bool {
         matches!(self, Self::Ready | Self::Age | Self::EventType | Self::Restarts | Self::Number | Self::Version | Self::Phase)
     }
 
     /// Whether the value identifies the column. Most lines of prose have no such value.
-    pub fn proves(self, cell: &str) -> bool {
+    pub(crate) fn proves(self, cell: &str) -> bool {
         match self {
             Self::Ready => ratio(cell),
             Self::Age => parse_age(cell).is_some() || matches!(cell, "<invalid>" | "<unknown>"),
@@ -166,7 +166,7 @@ impl CellKind {
 }
 
 /// Whether a word is the phase of a volume, claim or namespace.
-pub fn is_phase(word: &str) -> bool {
+pub(crate) fn is_phase(word: &str) -> bool {
     matches!(word, "Bound" | "Pending" | "Lost" | "Available" | "Released" | "Active" | "Terminating")
 }
 

@@ -13,7 +13,7 @@ const WORDS: &[(&str, &str, &str, &str)] = &[
 ];
 
 /// "26 pods", "26 个 Pod".
-pub fn count_phrase(n: u32, resource: &str) -> Phrase {
+pub(crate) fn count_phrase(n: u32, resource: &str) -> Phrase {
     let (en, zh) = resource_names(resource, n == 1);
     // A space separates Chinese and Latin text.
     let gap = if zh.is_ascii() { " " } else { "" };
@@ -21,7 +21,7 @@ pub fn count_phrase(n: u32, resource: &str) -> Phrase {
 }
 
 /// English singular or plural, and Chinese.
-pub fn resource_names(resource: &str, one: bool) -> (String, String) {
+pub(crate) fn resource_names(resource: &str, one: bool) -> (String, String) {
     if let Some((_, single, several, zh)) = WORDS.iter().find(|(plural, ..)| *plural == resource) {
         return ((if one { *single } else { *several }).to_owned(), (*zh).to_owned());
     }

@@ -8,7 +8,7 @@ use crate::parse::table::header::{Apart, Header, bar_of};
 
 /// The columns of a table and the values they may have.
 #[derive(Clone, Debug)]
-pub struct Cutter {
+pub(crate) struct Cutter {
     pub columns: Vec<Column>,
     /// The kind of cells of each column.
     pub sorts: Vec<CellKind>,
@@ -18,14 +18,14 @@ pub struct Cutter {
 
 impl Cutter {
     /// For the tables of a resource.
-    pub fn new(header: Header, resource: &str) -> Self {
+    pub(crate) fn new(header: Header, resource: &str) -> Self {
         let kind = if header.apart == Apart::Gaps { CellKind::of_headless_column } else { CellKind::of_column };
         let sorts = header.columns.iter().map(|column| kind(&column.name, resource)).collect();
         Self { columns: header.columns, sorts, apart: header.apart }
     }
 
     /// For the first lines of wrapped rows, whose last column may continue below.
-    pub fn beginning(header: Header, resource: &str) -> Self {
+    pub(crate) fn beginning(header: Header, resource: &str) -> Self {
         let mut cutter = Self::new(header, resource);
         if let Some(last) = cutter.sorts.last_mut() {
             *last = CellKind::Text;
@@ -34,7 +34,7 @@ impl Cutter {
     }
 
     /// Splits a row that has its original spacing; returns whether it fits the columns.
-    pub fn exactly(&self, line: &str, cells: &mut Vec<Cell>) -> bool {
+    pub(crate) fn exactly(&self, line: &str, cells: &mut Vec<Cell>) -> bool {
         let line = line.trim_end();
         match self.apart {
             Apart::Place => (self.by_place(line, cells) || self.by_gaps(line, cells)) && self.fits(line, cells),
@@ -61,13 +61,13 @@ impl Cutter {
     }
 
     /// Splits a row whose spacing was lost.
-    pub fn loosely(&self, line: &str, cells: &mut Vec<Cell>) -> bool {
+    pub(crate) fn loosely(&self, line: &str, cells: &mut Vec<Cell>) -> bool {
         let line = line.trim_end();
         align(line, &self.sorts, self.apart == Apart::Spaces || !line.trim_start().contains("  "), cells)
     }
 
     /// The cell of a column, if the table has that column.
-    pub fn at<'l>(&self, column: &str, line: &'l str, cells: &[Cell]) -> Option<&'l str> {
+    pub(crate) fn at<'l>(&self, column: &str, line: &'l str, cells: &[Cell]) -> Option<&'l str> {
         let index = self.columns.iter().position(|it| it.name == column)?;
         let (from, to) = *cells.get(index)?;
         line.get(from..to)

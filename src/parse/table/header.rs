@@ -6,7 +6,7 @@ use crate::parse::table::kinds::{completed, is_column};
 
 /// How the cells of a table are separated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Apart {
+pub(crate) enum Apart {
     /// By position, as kubectl prints them.
     Place,
     /// By tabs: a spreadsheet or an editor replaced the spaces.
@@ -23,7 +23,7 @@ pub enum Apart {
 
 /// A parsed header.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Header {
+pub(crate) struct Header {
     /// Its columns, in order.
     pub columns: Vec<Column>,
     /// How cells are separated.
@@ -34,7 +34,7 @@ pub struct Header {
 const FIRST: &[&str] = &["NAME", "NAMESPACE", "EVENT", "LAST SEEN", "LASTSEEN", "FIRSTSEEN", "CURRENT", "NODE", "CONTROLLER", "POD"];
 
 /// Parses a header; `None` if the line is not one.
-pub fn header(line: &str) -> Option<Header> {
+pub(crate) fn header(line: &str) -> Option<Header> {
     // Rules out nearly every line.
     let first = line.trim_start_matches([' ', '|', '│', '\t']);
     if !first.starts_with(|c: char| c.is_ascii_uppercase()) || !first.as_bytes().get(1).is_some_and(u8::is_ascii_uppercase) {
@@ -64,7 +64,7 @@ pub(super) fn is_rule(text: &str) -> bool {
 }
 
 /// The columns on a line that continues a wrapped header; `None` if it does not.
-pub fn continued(line: &str) -> Option<Vec<Column>> {
+pub(crate) fn continued(line: &str) -> Option<Vec<Column>> {
     let plain = !line.trim().is_empty() && line.chars().all(|c| c.is_ascii_uppercase() || " -()%…".contains(c));
     let columns = spaced(line).columns;
     (plain && columns.iter().all(|column| is_column(&column.name)) && !FIRST.contains(&columns.first()?.name.as_str())).then_some(columns)
@@ -135,7 +135,7 @@ fn own(name: &str) -> &str {
 }
 
 /// The parts of a line that are at least `gap` spaces apart, with the character at which each begins.
-pub fn words_apart(line: &str, gap: usize) -> Vec<(usize, &str)> {
+pub(crate) fn words_apart(line: &str, gap: usize) -> Vec<(usize, &str)> {
     let mut res = Vec::new();
     let mut piece: Option<(usize, usize, usize)> = None;
     for (at_char, (at_byte, c)) in line.char_indices().enumerate() {

@@ -35,7 +35,7 @@ const LOOKAHEAD: usize = 3;
 const MAX_LABEL_COLUMNS: usize = 6;
 
 /// Whether rows without a header begin at the first line ahead.
-pub fn is_headless_table(look: Lookahead<'_>, context: &Context) -> bool {
+pub(crate) fn is_headless_table(look: Lookahead<'_>, context: &Context) -> bool {
     // If the user says that these are rows, only their first words must be names.
     let corrected = || context.told.as_ref().is_some_and(|it| it.resource.is_some() && !it.ignored);
     corrected() && !look.text(0).trim().is_empty() || table(look, context).is_some()
@@ -46,7 +46,7 @@ fn columns(names: &[&str]) -> Header {
 }
 
 /// Starts reading them.
-pub fn open_headless(look: Lookahead<'_>, context: &Context) -> Opened {
+pub(crate) fn open_headless(look: Lookahead<'_>, context: &Context) -> Opened {
     let corrected = context.told.as_ref().and_then(|it| it.resource.as_deref());
     let (header, name) = table(look, context).unwrap_or_else(|| (Header { apart: Apart::First, ..columns(&["NAME", "MESSAGE"]) }, ""));
     let name = corrected.unwrap_or(name).to_owned();

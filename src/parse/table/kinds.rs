@@ -20,7 +20,7 @@ impl Printed {
     }
 
     /// Whether these are columns of k9s, not of kubectl.
-    pub fn is_screen(self) -> bool {
+    pub(crate) fn is_screen(self) -> bool {
         self.wide().any(|it| it.contains("%CPU"))
     }
 
@@ -36,12 +36,12 @@ pub fn printed() -> impl Iterator<Item = Printed> {
 }
 
 /// Whether any table has that column.
-pub fn is_column(name: &str) -> bool {
+pub(crate) fn is_column(name: &str) -> bool {
     matches!(name, "NAMESPACE" | "LABELS" | "EVENT") || printed().any(|it| it.always().chain(it.wide()).any(|column| column == name))
 }
 
 /// Completes a cut header (`ST…`) if only one column fits; `before` are the columns in front of it.
-pub fn completed(before: &[&str], beginning: &str) -> Option<&'static str> {
+pub(crate) fn completed(before: &[&str], beginning: &str) -> Option<&'static str> {
     let mut found: Option<&'static str> = None;
     for it in printed() {
         let mut columns = it.always();

@@ -42,7 +42,7 @@ pub const NO_HEADER: Text = text!(
     "缺少表头：各列的含义是根据内容推断的，而且这一行之前可能还有缺失的行。",
 );
 
-pub struct TableReading {
+pub(crate) struct TableReading {
     context: Context,
     cutter: Cutter,
     resource: Resource,
@@ -69,7 +69,7 @@ pub struct TableReading {
 
 impl TableReading {
     /// A table whose header is the first line ahead.
-    pub fn with_header(look: Lookahead<'_>, context: &Context) -> Self {
+    pub(crate) fn with_header(look: Lookahead<'_>, context: &Context) -> Self {
         let text = look.text(0);
         let first = header(text).unwrap_or_else(|| Header { columns: Vec::new(), apart: crate::parse::table::header::Apart::Place });
         let (header, wrap) = Wrap::detect(first.clone(), look);
@@ -84,7 +84,7 @@ impl TableReading {
     }
 
     /// A table without a header, with these columns.
-    pub fn without_header(header: Header, resource: Resource, context: &Context, look: Lookahead<'_>) -> Self {
+    pub(crate) fn without_header(header: Header, resource: Resource, context: &Context, look: Lookahead<'_>) -> Self {
         Self::new(header, resource, context, look.span(0))
     }
 

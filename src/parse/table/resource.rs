@@ -10,7 +10,7 @@ use crate::parse::table::kinds::{identify, printed};
 
 /// The resource of a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Resource {
+pub(crate) struct Resource {
     /// Plural name; empty if unknown.
     pub name: String,
     /// How certain it is.
@@ -47,7 +47,7 @@ fn may_be_nodes(columns: &[&str], row: &str, context: &Context) -> bool {
 }
 
 /// Determines the resource. `row` is the first row.
-pub fn resource(header: &Header, row: &str, context: &Context) -> Resource {
+pub(crate) fn resource(header: &Header, row: &str, context: &Context) -> Resource {
     let columns: Vec<&str> = header.columns.iter().map(|column| column.name.as_str()).collect();
     let usage = columns.iter().any(|column| column.starts_with("CPU(cores)"));
     let certain = |name: &str| Resource { name: name.to_owned(), sure: MatchCertainty::Certain, doubt: None, usage };

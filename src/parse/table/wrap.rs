@@ -9,14 +9,14 @@ use crate::parse::table::header::{Apart, Header, continued, header};
 use crate::parse::table::kinds::is_column;
 
 /// Minimum width of a terminal.
-pub const NARROWEST: usize = 40;
+pub(crate) const NARROWEST: usize = 40;
 
 /// Maximum lines of a wrapped header.
 const MAX_HEADER_LINES: usize = 6;
 
 /// How a table was wrapped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Wrap {
+pub(crate) struct Wrap {
     /// Lines of the header.
     pub lines: usize,
     /// Minimum lines of a row.
@@ -29,7 +29,7 @@ pub struct Wrap {
 
 /// How lines are joined.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Join {
+pub(crate) enum Join {
     /// Wrapped by a terminal: every line but the last has its full width.
     Hard(Option<usize>),
     /// Wrapped by a mail program: at spaces, which are lost.
@@ -38,12 +38,12 @@ pub enum Join {
 
 impl Wrap {
     /// A table with one line for each row, as far as is known.
-    pub fn none() -> Self {
+    pub(crate) fn none() -> Self {
         Self { lines: 1, pieces: 1, width: None, longest: 0 }
     }
 
     /// The complete header at the first line ahead, given its first line, and how the table is wrapped.
-    pub fn detect(first: Header, look: Lookahead<'_>) -> (Header, Self) {
+    pub(crate) fn detect(first: Header, look: Lookahead<'_>) -> (Header, Self) {
         let mut wrap = Self { longest: (0..look.len()).map(|at| length(look.text(at))).max().unwrap_or(0), ..Self::none() };
         let mut whole = first;
         if whole.apart != Apart::Place {
@@ -72,12 +72,12 @@ impl Wrap {
     }
 
     /// Notes the length of a line.
-    pub fn sees(&mut self, text: &str) {
+    pub(crate) fn sees(&mut self, text: &str) {
         self.longest = self.longest.max(length(text));
     }
 
     /// Whether the first line ahead is as long as the terminal is wide and is followed by text that is not a command.
-    pub fn continues(&self, look: Lookahead<'_>) -> bool {
+    pub(crate) fn continues(&self, look: Lookahead<'_>) -> bool {
         let text = look.text(0);
         // A space at the edge is lost when a line is copied. Then the only sign of a wrap is that the next line starts in mid-sentence.
         let is_mid_sentence = |word: &str| word.starts_with(|c: char| c.is_ascii_lowercase()) && !word.ends_with(':');
@@ -89,7 +89,7 @@ impl Wrap {
 }
 
 /// The row of an event with the output of `mount`, which older releases of kubectl print below it. `lines` is how many the row has.
-pub fn with_output<'l>(
+pub(crate) fn with_output<'l>(
     row: Cow<'l, str>,
     mut lines: usize,
     look: Lookahead<'l>,
@@ -127,7 +127,7 @@ pub(super) fn labels_continue(columns: &[Column], look: Lookahead<'_>) -> bool {
 }
 
 /// Joins wrapped lines.
-pub fn unwrap_lines(look: Lookahead<'_>, lines: usize, join: Join) -> Cow<'static, str> {
+pub(crate) fn unwrap_lines(look: Lookahead<'_>, lines: usize, join: Join) -> Cow<'static, str> {
     let mut whole = String::new();
     let longest = || (0..look.len()).map(|at| length(look.text(at))).max().unwrap_or(0);
     for at in 0..lines {

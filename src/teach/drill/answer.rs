@@ -4,7 +4,7 @@ use porthole_base::i18n::Phrase;
 
 /// A range of lines in a pasted text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Lines {
+pub(crate) struct Lines {
     /// Index of the text.
     pub text: u32,
     /// The first line, 1-based.
@@ -15,14 +15,14 @@ pub struct Lines {
 
 impl Lines {
     /// Whether the range contains `line` of `text`.
-    pub fn has(self, text: u32, line: u32) -> bool {
+    pub(crate) fn has(self, text: u32, line: u32) -> bool {
         self.text == text && (self.from..=self.to).contains(&line)
     }
 }
 
 /// A line of output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
+pub(crate) struct Line {
     pub text: String,
     /// The pasted lines that it was derived from.
     pub at: Option<Lines>,
@@ -45,7 +45,7 @@ pub enum Outcome {
 /// The output of a command and its outcome.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
-    pub lines: Vec<Line>,
+    pub(crate) lines: Vec<Line>,
     /// A remark from the drill, not from kubectl; may be empty.
     pub note: Phrase,
     pub outcome: Outcome,
@@ -53,13 +53,13 @@ pub struct Answer {
 
 impl Answer {
     /// A failed command, with kubectl's error message.
-    pub fn failed(message: &str) -> Self {
+    pub(crate) fn failed(message: &str) -> Self {
         let lines = message.lines().map(|text| Line { text: text.to_owned(), at: None }).collect();
         Self { lines, outcome: Outcome::Failed, ..Self::default() }
     }
 
     /// A command that drills do not support.
-    pub fn refused(note: Phrase) -> Self {
+    pub(crate) fn refused(note: Phrase) -> Self {
         Self { note, outcome: Outcome::Refused, ..Self::default() }
     }
 

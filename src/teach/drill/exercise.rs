@@ -141,7 +141,7 @@ impl Exercise {
     }
 
     /// The analysis of the drill's texts.
-    pub fn report(&self) -> &Report {
+    pub(crate) fn report(&self) -> &Report {
         self.kubectl.report()
     }
 
@@ -225,7 +225,7 @@ impl Exercise {
     }
 
     /// Completions for the last word of a command.
-    pub fn complete(&self, command: &str) -> Vec<String> {
+    pub(crate) fn complete(&self, command: &str) -> Vec<String> {
         self.kubectl.complete(command)
     }
 

@@ -2,7 +2,7 @@
 //! tables are filtered, and descriptions, objects and logs are looked up. Data that is not in the texts is reported as missing. The
 //! messages match those of kubectl 1.34.
 
-pub(crate) mod cells;
+pub mod cells;
 mod complete;
 mod describe;
 mod description;
@@ -80,7 +80,7 @@ impl Kubectl {
     }
 
     /// Switches to another cluster in the texts, by index.
-    pub fn select_cluster(&mut self, at: usize) {
+    pub(crate) fn select_cluster(&mut self, at: usize) {
         self.report.select_cluster(at);
     }
 
@@ -90,7 +90,7 @@ impl Kubectl {
     }
 
     /// A line of a text, as a terminal would show it.
-    pub fn line(&self, text: u32, line: u32) -> &str {
+    pub(crate) fn line(&self, text: u32, line: u32) -> &str {
         self.pasted.line(text, line)
     }
 

@@ -17,7 +17,7 @@ use crate::teach::drill::answer::Lines;
 
 /// A pasted command and the location of its output.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Run {
+pub(crate) struct Run {
     /// The command as typed, plus any namespace that an earlier command selected.
     pub command: String,
     pub output: Lines,
@@ -25,7 +25,7 @@ pub struct Run {
 
 /// The form in which an object appears.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Form {
+pub(crate) enum Form {
     /// As a row of `kubectl get`: the columns and their cells.
     Row(Rc<Vec<String>>, Vec<String>),
     /// As a row of `kubectl top`.
@@ -40,7 +40,7 @@ pub enum Form {
 
 /// One appearance of an object in the texts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sighting {
+pub(crate) struct Sighting {
     pub kind: Kind,
     /// `None` if the text does not show the namespace, or the kind is cluster-scoped.
     pub namespace: Option<String>,
@@ -51,7 +51,7 @@ pub struct Sighting {
 
 /// The pasted texts, with their commands and objects.
 #[derive(Debug, Default)]
-pub struct Pasted {
+pub(crate) struct Pasted {
     /// The lines of each text, as a terminal would show them.
     pub texts: Vec<Vec<String>>,
     /// The commands, in input order.
@@ -62,7 +62,7 @@ pub struct Pasted {
 
 impl Pasted {
     /// Indexes texts whose secrets have already been masked.
-    pub fn read(texts: &[Named]) -> Self {
+    pub(crate) fn read(texts: &[Named]) -> Self {
         let mut it = Self::default();
         for (at, text) in (0..).zip(texts) {
             it.text(at, text);
@@ -110,7 +110,7 @@ impl Pasted {
     }
 
     /// A line of a text, 1-based; empty past its end.
-    pub fn line(&self, text: u32, line: u32) -> &str {
+    pub(crate) fn line(&self, text: u32, line: u32) -> &str {
         let lines = self.texts.get(text as usize);
         lines.and_then(|lines| lines.get(line.checked_sub(1)? as usize)).map_or("", String::as_str)
     }

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use porthole_base::command_line::CommandLine;
-pub use porthole_base::command_line::clients::VERBS;
+pub(crate) use porthole_base::command_line::clients::VERBS;
 use porthole_base::order::SharedSort;
 use porthole_base::shell;
 
@@ -12,14 +12,14 @@ const IGNORED_FLAGS: &str = " chunk-size ignore-not-found request-timeout v watc
     allow-missing-template-keys use-protocol-buffers ignore-errors max-log-requests pod-running-timeout context kubeconfig cluster user ";
 
 /// Splits a line into the commands that a shell would run in sequence.
-pub fn commands(line: &str) -> Vec<&str> {
+pub(crate) fn commands(line: &str) -> Vec<&str> {
     let parts = shell::split(line, ';').into_iter().flat_map(|part| shell::split(part, '&'));
     parts.filter(|it| !it.trim().is_empty()).collect()
 }
 
 /// A parsed kubectl command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Typed {
+pub(crate) struct Typed {
     /// The subcommand, such as `get`.
     pub verb: String,
     /// The positional arguments after the verb.
@@ -32,7 +32,7 @@ pub struct Typed {
 
 /// The result of parsing a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub(crate) enum Reading {
     /// A valid kubectl command.
     Kubectl(Typed),
     /// The name of another program.
@@ -43,7 +43,7 @@ pub enum Reading {
 
 impl Typed {
     /// Parses a command line.
-    pub fn read(line: &str) -> Reading {
+    pub(crate) fn read(line: &str) -> Reading {
         let mut command = CommandLine::parse(line);
         // The program name is optional: `get pods` works too.
         if VERBS.contains(&command.launcher.as_str()) {
@@ -65,17 +65,17 @@ impl Typed {
     }
 
     /// The value of a flag. If the flag is repeated, the last value wins.
-    pub fn flag(&self, name: &str) -> Option<&str> {
+    pub(crate) fn flag(&self, name: &str) -> Option<&str> {
         self.flags.iter().rev().find(|(known, _)| *known == name).map(|(_, value)| value.as_str()).filter(|it| !it.is_empty())
     }
 
     /// Whether a boolean flag is set.
-    pub fn is(&self, name: &str) -> bool {
+    pub(crate) fn is(&self, name: &str) -> bool {
         self.flag(name) == Some("true")
     }
 
     /// The flags that affect the output, sorted.
-    pub fn output_flags(&self) -> Vec<String> {
+    pub(crate) fn output_flags(&self) -> Vec<String> {
         let matters =
             |(name, value): &&(&str, String)| !IGNORED_FLAGS.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
         let mut flags: Vec<String> = self.flags.iter().filter(matters).map(|(name, value)| format!("--{name}={value}")).collect();

@@ -18,7 +18,7 @@ use crate::whatif::failure::Failure;
 use crate::whatif::known::Known;
 use crate::whatif::survivors::Survivors;
 
-pub(crate) fn journey(report: &Report, subject: Subject, failures: &[Failure]) -> Journey {
+pub fn journey(report: &Report, subject: Subject, failures: &[Failure]) -> Journey {
     let known = Known::new(&report.cluster);
     let survivors = Survivors::new(&known, failures);
     match subject {

@@ -9,7 +9,7 @@ use crate::model::products;
 const MAX_PARTS: usize = 200;
 
 /// The parts for the name of a node, a pod or a product; empty for any other text.
-pub fn parts(cluster: &Cluster, name: &str) -> Vec<PartId> {
+pub(crate) fn parts(cluster: &Cluster, name: &str) -> Vec<PartId> {
     if cluster.nodes.contains_key(name) {
         return vec![PartId::Node(name.to_owned())];
     }

@@ -12,7 +12,7 @@ mod network;
 mod nodes;
 mod outage;
 mod pods;
-pub mod services;
+pub(crate) mod services;
 mod store;
 
 use porthole_base::i18n::{Phrase, Text};

@@ -190,7 +190,7 @@ fn described_api_server(cluster: &Cluster) -> Option<&Pod> {
 }
 
 /// The parts for a product on the first few nodes, for when its pods were not pasted.
-pub fn placed(cluster: &Cluster, product: &str) -> Vec<PartId> {
+pub(crate) fn placed(cluster: &Cluster, product: &str) -> Vec<PartId> {
     cluster.nodes.keys().take(MAX_LINES).map(|node| PartId::Component { product: product.to_owned(), node: node.clone() }).collect()
 }
 

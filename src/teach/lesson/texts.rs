@@ -6,18 +6,18 @@ use porthole_base::i18n::{Phrase, Text};
 use crate::teach::lesson::case::{Case, Values};
 
 /// Fills in both languages with the values of a case.
-pub fn filled(template: Text, case: &Case) -> Phrase {
+pub(crate) fn filled(template: Text, case: &Case) -> Phrase {
     filled_with(template, case, &Values::new())
 }
 
 /// Fills in both languages. Values in `more` take precedence over those of the case.
-pub fn filled_with(template: Text, case: &Case, more: &Values) -> Phrase {
+pub(crate) fn filled_with(template: Text, case: &Case, more: &Values) -> Phrase {
     let value = |name: &str| more.iter().chain(&case.values).find(|(it, _)| *it == name).map(|(_, value)| value);
     Phrase { en: fill(template.en(), &|name| Some(&value(name)?.en)), zh: fill(template.zh(), &|name| Some(&value(name)?.zh)) }
 }
 
 /// Fills in a term for further reading, which is not translated.
-pub fn filled_term(template: &str, case: &Case) -> String {
+pub(crate) fn filled_term(template: &str, case: &Case) -> String {
     fill(template, &|name| case.values.iter().find(|(it, _)| *it == name).map(|(_, value)| &value.en))
 }
 

@@ -22,7 +22,7 @@ fn evicts(s: &Situation<'_>) -> bool {
 }
 
 /// The outcome of losing the endpoint.
-pub fn outcome(s: &Situation<'_>) -> Phrase {
+pub(crate) fn outcome(s: &Situation<'_>) -> Phrase {
     if evicts(s) {
         phrase!(
             "After about {long}, the pods on every node that uses the API endpoint are evicted; they all stop when the endpoint returns. kubectl cannot reach the cluster.",
@@ -40,7 +40,7 @@ pub fn outcome(s: &Situation<'_>) -> Phrase {
 }
 
 /// Adds the effects of losing the endpoint, or notes that it still works.
-pub fn describe(s: &Situation<'_>, course: &mut Course) {
+pub(crate) fn describe(s: &Situation<'_>, course: &mut Course) {
     let cluster = s.known.cluster;
     if !s.control.no_address {
         let hit = !s.control.servers.1.is_empty() && s.control.servers.1.len() < s.control.servers.0.len();

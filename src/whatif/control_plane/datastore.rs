@@ -8,7 +8,7 @@ use crate::whatif::situation::Situation;
 
 /// The kind of datastore.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Datastore {
+pub(crate) enum Datastore {
     /// etcd on the control-plane nodes.
     Etcd,
     /// `SQLite` or an external database, on a k3s server without the etcd role. Source: docs.k3s.io, "Backup and Restore".
@@ -19,7 +19,7 @@ pub enum Datastore {
 
 impl Datastore {
     /// The datastore of this cluster.
-    pub fn of(s: &Situation<'_>) -> Self {
+    pub(crate) fn of(s: &Situation<'_>) -> Self {
         let cluster = s.known.cluster;
         let has_role = cluster.nodes.values().any(|it| it.roles.contains("etcd"));
         let is_k3s = cluster.distribution.as_ref().is_some_and(|it| it.value == "k3s");
@@ -33,7 +33,7 @@ impl Datastore {
     }
 
     /// Why nothing works without it.
-    pub fn rule(self) -> Phrase {
+    pub(crate) fn rule(self) -> Phrase {
         if self == Self::Etcd {
             phrase!(
                 "API servers store all state in etcd, which accepts writes only while a majority of its members is available.",
@@ -45,7 +45,7 @@ impl Datastore {
     }
 
     /// How to recover from the loss of these nodes.
-    pub fn recovery(self, nodes: &str) -> Phrase {
+    pub(crate) fn recovery(self, nodes: &str) -> Phrase {
         match self {
             Self::Etcd => phrase!(
                 "Bring {nodes} back. If the disks are lost, restore etcd from a snapshot.",

@@ -10,7 +10,7 @@ use crate::whatif::timing::TAKEOVER;
 use crate::whatif::{Course, Fate, Moment, sources};
 
 /// Adds the failover to a course, or the outage if there is no standby.
-pub fn describe(s: &Situation<'_>, course: &mut Course) {
+pub(crate) fn describe(s: &Situation<'_>, course: &mut Course) {
     let fails = |what| s.failures.iter().any(|it| it.what == what);
     let cluster = s.known.cluster;
     let lease = || {

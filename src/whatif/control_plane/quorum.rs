@@ -14,7 +14,7 @@ use crate::whatif::timing::{LEADER_EXITS, SERVER_LEAVES};
 use crate::whatif::{Course, Fate, Moment, sources};
 
 /// Why writes fail, as a sentence.
-pub fn why(s: &Situation<'_>) -> Phrase {
+pub(crate) fn why(s: &Situation<'_>) -> Phrase {
     match s.control.quorum {
         Some((_, Quorum { members: 1, alive: 0, .. })) => phrase!("The only etcd member is lost.", "唯一的 etcd 成员已失效。"),
         Some((_, after)) if !after.has_majority() => phrase!(
@@ -29,7 +29,7 @@ pub fn why(s: &Situation<'_>) -> Phrase {
 }
 
 /// Adds the moments for a control plane without quorum or without an API server.
-pub fn describe_outage(s: &Situation<'_>, course: &mut Course) {
+pub(crate) fn describe_outage(s: &Situation<'_>, course: &mut Course) {
     let control = &s.control;
     let lost: Vec<&str> =
         s.known.cluster.topology.control_plane.iter().map(|it| it.node.as_str()).filter(|it| lost_member(s, it)).collect();
@@ -83,7 +83,7 @@ fn lost_member(s: &Situation<'_>, node: &str) -> bool {
 }
 
 /// Adds the moments for a control plane that keeps quorum and at least one API server.
-pub fn describe_degraded(s: &Situation<'_>, course: &mut Course) {
+pub(crate) fn describe_degraded(s: &Situation<'_>, course: &mut Course) {
     let control = &s.control;
     let topology = &s.known.cluster.topology;
     let hit = s.off.iter().chain(&s.cut).any(|node| topology.control_plane.iter().any(|it| it.node == *node));

@@ -12,7 +12,7 @@ use crate::model::spec::{Form, Selector};
 const ADDED_LABELS: [&str; 5] = ["-hash", "pod-name", "pod-index", "job-", "controller-uid"];
 
 /// A disruption budget.
-pub struct Budget<'a> {
+pub(crate) struct Budget<'a> {
     /// Its namespace and name.
     pub id: &'a ObjectRef,
     /// `status.disruptionsAllowed`, if shown.
@@ -22,7 +22,7 @@ pub struct Budget<'a> {
 }
 
 /// All budgets in the paste.
-pub fn budgets(cluster: &Cluster) -> Vec<Budget<'_>> {
+pub(crate) fn budgets(cluster: &Cluster) -> Vec<Budget<'_>> {
     cluster.others_of(&Kind::PodDisruptionBudget).map(Budget::new).collect()
 }
 
@@ -44,7 +44,7 @@ impl<'a> Budget<'a> {
     }
 
     /// Whether the budget selects a pod; `None` unless the paste shows the selector and the labels.
-    pub fn selects(&self, cluster: &Cluster, pod: &Pod) -> Option<bool> {
+    pub(crate) fn selects(&self, cluster: &Cluster, pod: &Pod) -> Option<bool> {
         if self.id.namespace.as_ref().zip(pod.id.namespace.as_ref()).is_some_and(|(own, other)| own != other) {
             return Some(false);
         }
@@ -65,7 +65,7 @@ impl<'a> Budget<'a> {
     }
 
     /// Whether its name suggests that it selects a pod.
-    pub fn is_named_after(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_named_after(&self, pod: &Pod) -> bool {
         let (name, own) = (self.id.name.as_str(), workload_name(pod));
         name == own || name.strip_suffix("-pdb") == Some(own) || name.strip_prefix("pdb-") == Some(own)
     }

@@ -17,7 +17,7 @@ use crate::whatif::situation::Situation;
 use crate::whatif::users::{Workload, impact, ready_siblings};
 
 /// Adds the loss and the verdict to the outcome.
-pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
+pub(crate) fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     let cluster = s.known.cluster;
     let is_refused = matches!(plan.obstacle, Some(Obstacle::Bare(_)));
     let evicted = || plan.run.evicted.iter().filter(|it| !is_refused && it.controller != Controller::Job);
@@ -66,7 +66,7 @@ pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
 }
 
 /// The outcome when kubectl cannot change anything.
-pub fn without_api(course: &mut Course) {
+pub(crate) fn without_api(course: &mut Course) {
     append(course, &phrase!("The drain fails: the API is unavailable.", "drain 会失败：API 不可用。"));
 }
 

@@ -20,7 +20,7 @@ use crate::whatif::listed::is_listed;
 use crate::whatif::situation::Situation;
 
 /// Something that could block the drain, and that the paste does not show.
-pub struct Doubt {
+pub(crate) struct Doubt {
     /// What is missing, as a clause.
     pub reason: Phrase,
     /// What the timeline assumes instead.
@@ -31,7 +31,7 @@ pub struct Doubt {
 
 /// What stops the drain.
 #[derive(Clone, Copy)]
-pub enum Obstacle<'a> {
+pub(crate) enum Obstacle<'a> {
     /// A pod has no controller, so kubectl evicts nothing.
     Bare(&'a Pod),
     /// The budget with this name refuses an eviction indefinitely.
@@ -47,7 +47,7 @@ pub enum Obstacle<'a> {
 }
 
 /// Everything that is known about a drain.
-pub struct Plan<'a> {
+pub(crate) struct Plan<'a> {
     /// The budgets in the paste.
     pub budgets: Vec<Budget<'a>>,
     /// The pods to evict.
@@ -62,7 +62,7 @@ pub struct Plan<'a> {
 
 impl<'a> Plan<'a> {
     /// Simulates the drain of the situation's nodes.
-    pub fn new(s: &Situation<'a>) -> Self {
+    pub(crate) fn new(s: &Situation<'a>) -> Self {
         let cluster = s.known.cluster;
         let budgets = budgets(cluster);
         let on_nodes = s.drained.iter().flat_map(|node| cluster.pods_on(node));
@@ -77,7 +77,7 @@ impl<'a> Plan<'a> {
     }
 
     /// The verdict.
-    pub fn verdict(&self) -> DrainVerdict {
+    pub(crate) fn verdict(&self) -> DrainVerdict {
         match self.obstacle {
             Some(Obstacle::Bare(_) | Obstacle::Overlap(_)) => DrainVerdict::Fails,
             Some(Obstacle::Budget(_) | Obstacle::Replacement(..) | Obstacle::Unreachable(_) | Obstacle::Finalizer(..)) => {
@@ -91,13 +91,13 @@ impl<'a> Plan<'a> {
     }
 
     /// The command that shows finalizers, if they are all that could still stop the drain. Tables do not show them.
-    pub fn finalizer_check(&self) -> Option<Step> {
+    pub(crate) fn finalizer_check(&self) -> Option<Step> {
         (self.obstacle.is_none() && self.doubts.is_empty() && self.pods.iter().any(|it| it.pod.containers.is_empty()))
             .then(|| command!("kubectl get pods -A -o yaml").step(phrase!("finalizers", "finalizers 字段")))
     }
 
     /// The name of the budget with that index.
-    pub fn budget_name(&self, at: usize) -> &'a str {
+    pub(crate) fn budget_name(&self, at: usize) -> &'a str {
         self.budgets.get(at).map_or("", |it| it.id.name.as_str())
     }
 
@@ -192,7 +192,7 @@ impl<'a> Plan<'a> {
     }
 
     /// Pods that the paste omits, or that are already terminating for an unknown reason.
-    pub fn pod_doubt(&self, s: &Situation<'_>) -> Option<Doubt> {
+    pub(crate) fn pod_doubt(&self, s: &Situation<'_>) -> Option<Doubt> {
         let is_unplaced = |pod: &Pod| pod.node.is_none() && pod.status.is_some() && !ignores_budgets(pod);
         if !s.known.lists_pods || s.known.cluster.pods.values().any(is_unplaced) {
             return Some(Doubt {

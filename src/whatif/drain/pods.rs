@@ -12,7 +12,7 @@ use crate::whatif::drain::budgets::Budget;
 use crate::whatif::listed::is_listed;
 
 /// A pod that the drain evicts.
-pub struct Evictee<'a> {
+pub(crate) struct Evictee<'a> {
     pub pod: &'a Pod,
     /// What replaces it.
     pub controller: Controller,
@@ -26,7 +26,7 @@ pub struct Evictee<'a> {
 
 impl<'a> Evictee<'a> {
     /// `None` for a pod that stays: one of a DaemonSet, or a static pod.
-    pub fn new(cluster: &Cluster, pod: &'a Pod, all: &[Budget<'_>]) -> Option<Self> {
+    pub(crate) fn new(cluster: &Cluster, pod: &'a Pod, all: &[Budget<'_>]) -> Option<Self> {
         let controller = if pod.fields.contains_key("ownerReferences.controller") { Controller::Nobody } else { controller(cluster, pod) };
         if controller == Controller::Node {
             return None;
@@ -44,7 +44,7 @@ impl<'a> Evictee<'a> {
     }
 
     /// Whether kubectl refuses to evict it without `--force`; `None` if a table leaves its owner in doubt.
-    pub fn is_bare(&self, cluster: &Cluster) -> Option<bool> {
+    pub(crate) fn is_bare(&self, cluster: &Cluster) -> Option<bool> {
         let pod = self.pod;
         if pod.has_finished() {
             return Some(false);
@@ -65,22 +65,22 @@ impl<'a> Evictee<'a> {
 }
 
 /// Whether the eviction API deletes a pod without checking budgets. Source: `canIgnorePDB`.
-pub fn ignores_budgets(pod: &Pod) -> bool {
+pub(crate) fn ignores_budgets(pod: &Pod) -> bool {
     pod.is_over() || is_pending(pod)
 }
 
 /// Whether a pod's phase is Pending: one of its containers has never started.
-pub fn is_pending(pod: &Pod) -> bool {
+pub(crate) fn is_pending(pod: &Pod) -> bool {
     pod.status.as_ref().is_some_and(|status| phase_of(&status.value, pod.has_restarted()) == "Pending")
 }
 
 /// Whether a budget counts a pod as healthy.
-pub fn is_healthy(pod: &Pod) -> bool {
+pub(crate) fn is_healthy(pod: &Pod) -> bool {
     pod.conditions.get("Ready").map_or_else(|| pod.is_ready() != Some(false), |it| it.value.status == "True")
 }
 
 /// A pod of the same ReplicaSet or StatefulSet that fails on a healthy node. A pod that is merely not ready may still be starting.
-pub fn failing_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
+pub(crate) fn failing_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
     let is_sibling = |it: &Pod| match replica_set(pod) {
         Some(set) => replica_set(it) == Some(set),
         None => pod.owner.as_ref().zip(it.owner.as_ref()).is_some_and(|(own, other)| own.value == other.value),
@@ -93,6 +93,6 @@ pub fn failing_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
 }
 
 /// The first finalizer of a pod that Kubernetes does not remove itself.
-pub fn finalizer(pod: &Pod) -> Option<&str> {
+pub(crate) fn finalizer(pod: &Pod) -> Option<&str> {
     pod.fields.get("finalizers.0").map(|it| it.value.as_str())
 }

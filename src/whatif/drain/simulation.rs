@@ -18,13 +18,13 @@ use crate::whatif::situation::Situation;
 
 /// How to resolve what the paste does not show, and the order of evictions, which kubectl sends concurrently.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Case {
+pub(crate) enum Case {
     Best,
     Worst,
 }
 
 /// An eviction that succeeds.
-pub struct Eviction<'a> {
+pub(crate) struct Eviction<'a> {
     /// The pod.
     pub pod: &'a Pod,
     /// What replaces it.
@@ -36,7 +36,7 @@ pub struct Eviction<'a> {
 }
 
 /// The result of one simulation.
-pub struct Run<'a> {
+pub(crate) struct Run<'a> {
     /// The evictions, in order.
     pub evicted: Vec<Eviction<'a>>,
     /// The pods that are never evicted, each with the index of its budget.
@@ -48,7 +48,7 @@ pub struct Run<'a> {
 }
 
 /// Evicts pods in rounds until no budget allows another eviction.
-pub fn simulate<'a>(s: &Situation<'a>, pods: &[Evictee<'a>], budgets: &[Budget<'a>], case: Case) -> Run<'a> {
+pub(crate) fn simulate<'a>(s: &Situation<'a>, pods: &[Evictee<'a>], budgets: &[Budget<'a>], case: Case) -> Run<'a> {
     let (cluster, is_best) = (s.known.cluster, case == Case::Best);
     let lost = s.lost();
     let mut room = Room::new(s.known, &|it| lost.contains(it) || s.drained.contains(it) || s.control.stranded.contains(it));

@@ -21,7 +21,7 @@ use crate::whatif::volumes::{Volume, volume};
 use crate::whatif::{Course, Fate, Moment, sources};
 
 /// Adds the drain from the cordon to the last eviction.
-pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
+pub(crate) fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     let ids: Vec<ObjectRef> = s.drained.iter().map(|it| ObjectRef::node(*it)).collect();
     let steps = s.drained.iter().map(|node| {
         command!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data", node)

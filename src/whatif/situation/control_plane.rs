@@ -14,7 +14,7 @@ use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 
 /// The control plane right after the failures.
-pub struct ControlPlane<'a> {
+pub(crate) struct ControlPlane<'a> {
     /// The etcd quorum before and after; `None` if the members cannot be counted.
     pub quorum: Option<(Quorum, Quorum)>,
     /// The nodes with a working API server, before and after.
@@ -29,7 +29,7 @@ pub struct ControlPlane<'a> {
 
 impl<'a> ControlPlane<'a> {
     /// Applies the failures. `gone` returns whether a node is powered off or cut off.
-    pub fn new(known: &'a Known<'a>, failures: &[Failure], gone: &dyn Fn(&str) -> bool) -> Self {
+    pub(crate) fn new(known: &'a Known<'a>, failures: &[Failure], gone: &dyn Fn(&str) -> bool) -> Self {
         let cluster = known.cluster;
         let fails = |what, node: &str| failures.iter().any(|it| it.what == what && it.of == node);
         let members = members(cluster);
@@ -66,17 +66,17 @@ impl<'a> ControlPlane<'a> {
     }
 
     /// Whether the API accepts writes. Controllers cannot act otherwise.
-    pub fn writes(&self) -> bool {
+    pub(crate) fn writes(&self) -> bool {
         self.quorum.is_none_or(|(_, after)| after.has_majority()) && (self.servers.0.is_empty() || !self.servers.1.is_empty())
     }
 
     /// Whether kubectl can change anything.
-    pub fn is_usable(&self) -> bool {
+    pub(crate) fn is_usable(&self) -> bool {
         self.writes() && !self.no_address
     }
 
     /// Whether the API server on that node worked before, and no longer does.
-    pub fn server_lost(&self, node: &str) -> bool {
+    pub(crate) fn server_lost(&self, node: &str) -> bool {
         self.servers.0.contains(&node) && !self.servers.1.contains(&node)
     }
 }
@@ -124,7 +124,7 @@ fn uses_local_etcd(cluster: &Cluster) -> bool {
 }
 
 /// The node whose address kubectl uses, if any.
-pub fn endpoint_node(cluster: &Cluster) -> Option<&str> {
+pub(crate) fn endpoint_node(cluster: &Cluster) -> Option<&str> {
     let host = cluster.endpoints.first()?.value.host.as_str();
     let has = |node: &&Node| node.id.name == host || node.internal_ip.as_ref().is_some_and(|ip| ip.value == host);
     cluster.nodes.values().find(has).map(|node| node.id.name.as_str())

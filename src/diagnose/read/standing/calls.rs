@@ -100,7 +100,7 @@ pub(crate) fn unresolved_service<'a>(cluster: &'a Cluster, message: &Message<'_>
 }
 
 /// Adds the Services behind these, because a proxy passes an error on without logging one.
-pub(crate) fn add_callees<'a>(cluster: &'a Cluster, services: &mut BTreeSet<&'a ObjectRef>) {
+pub fn add_callees<'a>(cluster: &'a Cluster, services: &mut BTreeSet<&'a ObjectRef>) {
     let mut open: Vec<&ObjectRef> = services.iter().copied().collect();
     while let Some(service) = open.pop() {
         let references =

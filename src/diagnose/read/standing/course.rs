@@ -107,7 +107,7 @@ fn sequel_of(series: &Series) -> Sequel {
 }
 
 /// The lines of normal work after an error; 0 if that many are usual between its repetitions.
-pub(crate) fn unusual_progress(series: &Series) -> u32 {
+pub fn unusual_progress(series: &Series) -> u32 {
     if series.progress_after > series.gap_lines.saturating_mul(MISSED_REPEATS) { series.progress_after } else { 0 }
 }
 

@@ -24,20 +24,20 @@ const RARE: usize = 20;
 /// Rare routes that together have one in this many requests are an outage.
 const MANY: usize = 5;
 /// Fewer server errors on a route may be a coincidence.
-pub(crate) const MIN_ERRORS: usize = 3;
+pub const MIN_ERRORS: usize = 3;
 
 #[derive(Default)]
-pub(crate) struct Noise<'a> {
+pub struct Noise<'a> {
     lines: BTreeSet<Span>,
     /// The backend and the route that fails most often, if it keeps failing. It could be the checkout, so the verdict names it.
-    pub worst: Option<(&'a ObjectRef, &'a Flow)>,
+    pub(crate) worst: Option<(&'a ObjectRef, &'a Flow)>,
     /// Enough requests to show that this route fails and is rare.
     pub proof: Vec<Answered>,
 }
 
 impl<'a> Noise<'a> {
     /// A route in a log that the user chose, whose requests are too few for an outage, but have all got a server error.
-    pub(crate) fn short_failure(&self, cluster: &'a Cluster) -> Option<(&'a ObjectRef, &'a Flow)> {
+    pub fn short_failure(&self, cluster: &'a Cluster) -> Option<(&'a ObjectRef, &'a Flow)> {
         // After a fault, the test of the repair judges the logs.
         let chosen =
             serving(cluster).filter(|(_, log)| cluster.provenance.earlier.is_empty() && !cluster.provenance.is_collected(log.first_line));
@@ -52,7 +52,7 @@ impl<'a> Noise<'a> {
         None
     }
 
-    pub(crate) fn find(cluster: &'a Cluster) -> Self {
+    pub fn find(cluster: &'a Cluster) -> Self {
         let rollouts = LazyCell::new(|| Rollouts::new(cluster));
         let names = LazyCell::new(|| RouteNames::new(&cluster.graph));
         let mut noise = Self::default();

@@ -21,11 +21,11 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::traffic::{Answered, Flow, TREND, Traffic, failures, has_recovered, start_of_recovery};
 
 /// The requests of one workload to one backend, since they began to fail.
-pub(crate) struct Outage<'a> {
+pub struct Outage<'a> {
     /// The Service or route whose requests a proxy logs, or else the first pod.
     pub subject: &'a ObjectRef,
     /// The workload that logs them.
-    pub workload: ObjectRef,
+    pub(crate) workload: ObjectRef,
     /// Empty if the log names none.
     pub backend: &'a str,
     /// The only route that fails.
@@ -39,7 +39,7 @@ pub(crate) struct Outage<'a> {
 }
 
 impl Outage<'_> {
-    pub(crate) fn total(&self) -> usize {
+    pub fn total(&self) -> usize {
         self.by_pod.values().map(Vec::len).sum()
     }
 
@@ -60,7 +60,7 @@ impl Outage<'_> {
         usual.map_or(self.last_failure, |(_, request)| request)
     }
 
-    pub(crate) fn failed(&self) -> usize {
+    pub fn failed(&self) -> usize {
         failures(self.by_pod.values().flatten())
     }
 
@@ -85,7 +85,7 @@ impl Outage<'_> {
     }
 
     /// The time of the first failure that was counted.
-    pub(crate) fn since(&self) -> Option<Stamp> {
+    pub fn since(&self) -> Option<Stamp> {
         self.by_pod.values().filter_map(|requests| exact_time(requests.first()?)).min()
     }
 
@@ -95,7 +95,7 @@ impl Outage<'_> {
     }
 
     /// For each replica that still serves what fails in the others, its last requests.
-    pub(crate) fn working_replicas<'c>(&self, cluster: &'c Cluster) -> BTreeMap<&'c ObjectRef, Vec<Answered>> {
+    pub fn working_replicas<'c>(&self, cluster: &'c Cluster) -> BTreeMap<&'c ObjectRef, Vec<Answered>> {
         let mut working = BTreeMap::new();
         for pod in cluster.pods_starting(self.workload.namespace.as_deref(), &self.workload.name).map(|pod| &pod.id) {
             let same = flows_of(cluster, pod).filter(|flow| flow.route.as_deref() == self.route && flow.backend == self.backend);
@@ -115,11 +115,11 @@ pub(super) fn exact_time(request: &Answered) -> Option<Stamp> {
 }
 
 /// The outages in the logs of pods whose state shows no fault, sorted by their subjects.
-pub(crate) fn outages(cluster: &Cluster) -> Vec<Outage<'_>> {
+pub fn outages(cluster: &Cluster) -> Vec<Outage<'_>> {
     outages_without(cluster, &Noise::find(cluster))
 }
 
-pub(crate) fn outages_without<'a>(cluster: &'a Cluster, noise: &Noise<'_>) -> Vec<Outage<'a>> {
+pub fn outages_without<'a>(cluster: &'a Cluster, noise: &Noise<'_>) -> Vec<Outage<'a>> {
     let mut all = current(cluster, &|flow| noise.remove_from(flow).since_failures());
     all.retain(|_, outage| !is_one_refused_client(cluster, outage));
     if all.is_empty() {
@@ -149,7 +149,7 @@ fn is_one_refused_client(cluster: &Cluster, outage: &Outage<'_>) -> bool {
 }
 
 /// The logs with requests, of the pods whose state shows no fault.
-pub(crate) fn serving(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, &Traffic)> {
+pub fn serving(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, &Traffic)> {
     let with_pods = cluster.provenance.traffic.iter().map(|traffic| {
         (cluster.pod_named(traffic.pod.namespace.as_deref(), &traffic.pod.name).map_or(&traffic.pod, |pod| &pod.id), traffic)
     });
@@ -157,7 +157,7 @@ pub(crate) fn serving(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, &T
 }
 
 /// The failed requests that end a log, with their pod. They prevent the all-clear, also if they are few or from one client.
-pub(crate) fn failing_ends(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, Vec<Answered>)> {
+pub fn failing_ends(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, Vec<Answered>)> {
     const MIN_SERVER_ERRORS: usize = 3;
     const MIN_CLIENT_ERRORS: usize = 20;
     serving(cluster).filter_map(|(pod, traffic)| {

@@ -10,17 +10,17 @@ pub(super) struct Scalar<'a> {
 }
 
 impl<'a> Scalar<'a> {
-    pub fn end(self) -> usize {
+    pub(crate) fn end(self) -> usize {
         self.from + self.raw.len()
     }
 
     /// Its quotation mark; empty if it has none.
-    pub fn quote(self) -> &'a str {
+    pub(crate) fn quote(self) -> &'a str {
         self.raw.get(..1).filter(|it| matches!(*it, "\"" | "'")).unwrap_or_default()
     }
 
     /// The text between its quotes.
-    pub fn text(self) -> &'a str {
+    pub(crate) fn text(self) -> &'a str {
         let quote = self.quote().len();
         self.raw.get(quote..self.raw.len() - quote).unwrap_or_default()
     }
@@ -38,7 +38,7 @@ pub(super) struct Field<'a> {
 
 impl Field<'_> {
     /// Whether it is written as JSON requires.
-    pub fn is_json(self) -> bool {
+    pub(crate) fn is_json(self) -> bool {
         self.key.is_some_and(|it| it.quote() == "\"") && self.value.is_none_or(|it| it.quote() == "\"" || is_typed(it.raw))
     }
 }

@@ -18,7 +18,7 @@ const PORTS: Text = text!("Ports", "端口");
 const MAX_PORTS: usize = 20;
 
 /// A container of a pod, with its state.
-pub fn of_pod(it: &Container) -> FactSection {
+pub(crate) fn of_pod(it: &Container) -> FactSection {
     FactSection::new(title(&it.name, it.init))
         .field(text!("State", "状态"), state(it))
         .field(text!("Last exit", "上次退出"), last_exit(it))
@@ -30,7 +30,7 @@ pub fn of_pod(it: &Container) -> FactSection {
 }
 
 /// The containers that an object declares.
-pub fn of_template(spec: &Spec) -> Vec<FactSection> {
+pub(crate) fn of_template(spec: &Spec) -> Vec<FactSection> {
     let Some(pod) = spec.pod_spec() else { return Vec::new() };
     let init = pod.select("initContainers.*").into_iter().map(|it| declared(it, true));
     init.chain(pod.select("containers.*").into_iter().map(|it| declared(it, false))).collect()

@@ -9,7 +9,7 @@ use crate::model::node::Node;
 use crate::model::quantity::{format_quantity, milli};
 
 /// Adds the facts, events, logs and sources of a node.
-pub fn add(draft: &mut Draft<'_>, node: &Node) {
+pub(crate) fn add(draft: &mut Draft<'_>, node: &Node) {
     let cluster = draft.cluster();
     draft.add_section(conditions(&node.conditions, &|name, status| match (name, status) {
         ("Ready", "True") => Tone::Good,
@@ -39,7 +39,7 @@ pub fn add(draft: &mut Draft<'_>, node: &Node) {
 }
 
 /// Adds the events, logs and sources of a node, which are also those of its kubelet.
-pub fn add_records(draft: &mut Draft<'_>, node: &Node) {
+pub(crate) fn add_records(draft: &mut Draft<'_>, node: &Node) {
     records::add(draft, &node.id, &node.sightings, &[]);
 }
 

@@ -33,7 +33,7 @@ const FIELDS: [(&str, &str); 12] = [
 ];
 
 /// Adds the facts, events, logs and sources of an object. One that was not pasted may still have pods, events and users.
-pub fn add(draft: &mut Draft<'_>, id: &ObjectRef, pods: &[&Pod]) {
+pub(crate) fn add(draft: &mut Draft<'_>, id: &ObjectRef, pods: &[&Pod]) {
     let cluster = draft.cluster();
     let (other, spec) = (cluster.others.get(id), cluster.graph.spec(id));
     draft.inspection().status = other.and_then(|it| status(cluster, it)).or_else(|| pods_ready(cluster, pods));
@@ -56,7 +56,7 @@ pub fn add(draft: &mut Draft<'_>, id: &ObjectRef, pods: &[&Pod]) {
 }
 
 /// The pods that a controller owns.
-pub fn owned_pods<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a Pod> {
+pub(crate) fn owned_pods<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a Pod> {
     let owns = |pod: &Pod| {
         let owner = pod.owner.as_ref().map(|it| &it.value);
         let by_name = match id.kind {

@@ -17,7 +17,7 @@ use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
 
 /// Adds the facts, events, logs and sources of a pod. `node` is the name of its node, if known.
-pub fn add(draft: &mut Draft<'_>, pod: &Pod, node: Option<&str>) {
+pub(crate) fn add(draft: &mut Draft<'_>, pod: &Pod, node: Option<&str>) {
     let cluster = draft.cluster();
     let workload = cluster.graph.workload_of(cluster, &pod.id).map(|it| &it.id);
     for container in &pod.containers {

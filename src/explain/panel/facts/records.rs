@@ -26,7 +26,7 @@ const MAX_LOG_LINES: u32 = 40;
 const MAX_SOURCE_LINES: u32 = 150;
 
 /// Adds the records of an object and of its pods.
-pub fn add(draft: &mut Draft<'_>, id: &ObjectRef, sightings: &[Span], pods: &[&Pod]) {
+pub(crate) fn add(draft: &mut Draft<'_>, id: &ObjectRef, sightings: &[Span], pods: &[&Pod]) {
     let cluster = draft.cluster();
     let inspection = draft.inspection();
     inspection.objects.push(id.clone());

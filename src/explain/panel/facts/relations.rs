@@ -18,7 +18,7 @@ use crate::model::object_ref::ObjectRef;
 const MAX_TARGETS: usize = 200;
 
 /// Adds the lists "Depends on" and "Used by".
-pub fn add(draft: &mut Draft<'_>, id: &ObjectRef) {
+pub(crate) fn add(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     let mut needs: Vec<Value> = Vec::new();
     for value in cluster.graph.references_from(id).iter().flat_map(|it| targets(cluster, it)) {
@@ -62,7 +62,7 @@ fn broken(why: &Break) -> Phrase {
 }
 
 /// Offers "Can it reach …?" for a pod or workload, with the Services of its own namespace first.
-pub fn offer_reach(draft: &mut Draft<'_>, id: &ObjectRef) {
+pub(crate) fn offer_reach(draft: &mut Draft<'_>, id: &ObjectRef) {
     if id.is_stand_in() {
         return;
     }

@@ -22,7 +22,7 @@ pub(super) struct Panel {
 }
 
 impl Panel {
-    pub fn new(card: ObjectCard) -> Self {
+    pub(crate) fn new(card: ObjectCard) -> Self {
         Self { card, settings: Vec::new(), wire: None }
     }
 }

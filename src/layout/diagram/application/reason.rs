@@ -59,7 +59,7 @@ pub(in crate::layout::diagram) struct Reason(Option<Setting>);
 
 impl Reason {
     /// Empty in a file, whose heading has the same words.
-    pub fn new(focus: &Focus<'_>, lacks_card: bool) -> Self {
+    pub(crate) fn new(focus: &Focus<'_>, lacks_card: bool) -> Self {
         Self(focus.findings.first().filter(|_| lacks_card && focus.is_plain() && focus.request.height > 0).map(|(root, _)| cause(root)))
     }
 }

@@ -71,7 +71,7 @@ fn pod_of<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<Cow<'a, Pod>> {
 }
 
 impl<'a> Subject<'a> {
-    pub fn new(report: &'a Ranked<'a>, inventory: &'a Inventory, focus: &Focus<'_>, item: &'a Item, opened: &'a ObjectRef) -> Self {
+    pub(crate) fn new(report: &'a Ranked<'a>, inventory: &'a Inventory, focus: &Focus<'_>, item: &'a Item, opened: &'a ObjectRef) -> Self {
         let cluster = &report.cluster;
         let telling = |id: &&ObjectRef| {
             let pod = cluster.pods.get(id);
@@ -107,29 +107,29 @@ impl<'a> Subject<'a> {
         Self { report, inventory, item, id, is_cause, pod: pod_of(cluster, id), stages, message, quoted }
     }
 
-    pub fn is_quoted(&self, line: Span) -> bool {
+    pub(crate) fn is_quoted(&self, line: Span) -> bool {
         self.quoted.iter().any(|quoted| overlap(*quoted, line))
     }
 
-    pub fn state_of(&self, stage: Stage) -> State {
+    pub(crate) fn state_of(&self, stage: Stage) -> State {
         self.stages.iter().find(|own| own.0 == stage).map_or(State::NotShown, |own| own.3)
     }
 
-    pub fn refusal(&self) -> Option<Refusal<'_>> {
+    pub(crate) fn refusal(&self) -> Option<Refusal<'_>> {
         self.pod.as_deref().and_then(refusal).filter(|refusal| !refusal.reasons.is_empty())
     }
 
-    pub fn said(&self) -> &str {
+    pub(crate) fn said(&self) -> &str {
         self.message.as_ref().map_or("", |message| message.text)
     }
 
     /// The id of a part that is no object. Selecting it explains the pod.
-    pub fn part(&self, name: &str) -> PartId {
+    pub(crate) fn part(&self, name: &str) -> PartId {
         group("pod", &[self.id.kind.name(), self.id.namespace.as_deref().unwrap_or_default(), &self.id.name, name].join("/"))
     }
 
     /// The band around the containers.
-    pub fn frame(&self) -> Card {
+    pub(crate) fn frame(&self) -> Card {
         let title = match &self.pod {
             Some(pod) if pod.id.is_stand_in() => phrase!("Pod", "Pod"),
             Some(pod) => phrase!("Pod {name}", "Pod {name}", name = pod.id.name),

@@ -14,7 +14,7 @@ const MAX_WIDTH: f32 = 260.0;
 
 impl ObjectCard {
     /// Its name, in the longer language if it has two.
-    pub fn title(&self) -> &str {
+    pub(crate) fn title(&self) -> &str {
         match &self.name {
             Caption::Name(name) | Caption::Verbatim(name) => name,
             Caption::Product(id) => products::name(id),
@@ -25,12 +25,12 @@ impl ObjectCard {
     }
 
     /// The dots beside its name. A card without pods has one for its own health, and a fold has its arrow there.
-    pub fn dot_count(&self) -> usize {
+    pub(crate) fn dot_count(&self) -> usize {
         self.dots.len().max(usize::from(self.health == Health::Ok || self.is_fold))
     }
 
     /// The width for a name and for the card's first detail.
-    pub fn width(&self, name: &str, head: Head) -> f32 {
+    pub(crate) fn width(&self, name: &str, head: Head) -> f32 {
         let title = head.beside_name(self.dot_count()) + ems(name) * head.em() + 1.0;
         let detail = match self.captions().into_iter().find(|caption| *caption != self.name) {
             Some(Caption::StatusRestarts(text, _) | Caption::Verbatim(text)) => ems(&text),
@@ -46,7 +46,7 @@ impl ObjectCard {
     }
 
     /// The head that cards side by side get at this width, where another is `wanted`. A fault or a long name needs a second line.
-    pub fn shared_head<'a>(cards: impl IntoIterator<Item = &'a Self>, wanted: Head, width: f32) -> Head {
+    pub(crate) fn shared_head<'a>(cards: impl IntoIterator<Item = &'a Self>, wanted: Head, width: f32) -> Head {
         let mut head = wanted.for_name("", width, 1);
         for card in cards {
             let is_long = Head::Line.beside_name(card.dot_count()) + ems(card.title()) * Head::Line.em() > width;
@@ -57,7 +57,7 @@ impl ObjectCard {
     }
 
     /// Its height with its large words and its bars.
-    pub fn height(&self, head: Head, width: f32) -> f32 {
+    pub(crate) fn height(&self, head: Head, width: f32) -> f32 {
         if head == Head::Line {
             return head.height();
         }
@@ -65,12 +65,12 @@ impl ObjectCard {
         head.height() + words + self.details.iter().map(|detail| detail.own_height(width)).sum::<f32>()
     }
 
-    pub fn line_height(line: &[Self], head: Head, width: f32) -> f32 {
+    pub(crate) fn line_height(line: &[Self], head: Head, width: f32) -> f32 {
         line.iter().map(|card| card.height(head, width)).fold(0.0, f32::max)
     }
 
     /// Draws cards side by side, from the `first` place on. Returns their height. Only a cause is higher than the others.
-    pub fn draw_line(canvas: &mut Canvas, parent: usize, line: &[Self], first: Rect, head: Head, gap: f32) -> f32 {
+    pub(crate) fn draw_line(canvas: &mut Canvas, parent: usize, line: &[Self], first: Rect, head: Head, gap: f32) -> f32 {
         let plain = line.iter().filter(|card| card.brief.is_none()).map(|card| card.height(head, first.w)).fold(first.h, f32::max);
         for (at, card) in line.iter().enumerate() {
             let rect = Rect { x: first.x + at as f32 * (first.w + gap), h: card.height(head, first.w).max(plain), ..first };
@@ -79,12 +79,12 @@ impl ObjectCard {
         Self::line_height(line, head, first.w).max(first.h)
     }
 
-    pub fn draw(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, head: Head) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, head: Head) {
         self.draw_as(canvas, parent, rect, Face { head, ..Face::new(self.symbol, Format::Card) });
     }
 
     /// Returns the index of its part.
-    pub fn draw_as(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, face: Face) -> usize {
+    pub(crate) fn draw_as(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, face: Face) -> usize {
         let card = self.card();
         let part = canvas.add(parent, rect, Shape::App(face), &card);
         if !self.dots.is_empty() {
@@ -98,13 +98,13 @@ impl ObjectCard {
         part
     }
 
-    pub fn draw_row(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect) {
+    pub(crate) fn draw_row(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect) {
         let part = canvas.add(parent, rect, Shape::App(Face::new(self.symbol, Format::Row)), &self.card());
         self.draw_dots(canvas, part, rect);
     }
 
     /// Puts its dots at the right end of a line.
-    pub fn draw_dots(&self, canvas: &mut Canvas, part: usize, line: Rect) {
+    pub(crate) fn draw_dots(&self, canvas: &mut Canvas, part: usize, line: Rect) {
         if let Ok(columns @ 1..) = u32::try_from(self.dots.len()) {
             let at = Point { x: line.right() - 6.0 - columns as f32 * PITCH, y: line.center().y - 4.0 };
             canvas.set_cells(part, Cells { at, columns, pitch: PITCH, of: self.dots.clone() });

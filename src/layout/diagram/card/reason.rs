@@ -15,13 +15,13 @@ const MAX_OBJECTS: usize = 24;
 
 impl ObjectCard {
     /// The warnings and critical findings that name its objects, each with that object.
-    pub fn alarms<'a>(&'a self, report: &'a Ranked<'_>) -> impl Iterator<Item = (&'a ObjectRef, &'a Finding)> {
+    pub(crate) fn alarms<'a>(&'a self, report: &'a Ranked<'_>) -> impl Iterator<Item = (&'a ObjectRef, &'a Finding)> {
         let about = |id: &'a ObjectRef| report.findings_about(id).map(move |finding| (id, finding));
         self.objects.iter().take(MAX_OBJECTS).flat_map(about).filter(|(_, finding)| finding.severity > Severity::Info)
     }
 
     /// Gives a red or amber card a state if it has none. The known cause of another incident replaces a mere STATUS.
-    pub fn explain_colour(&mut self, report: &Ranked<'_>) {
+    pub(crate) fn explain_colour(&mut self, report: &Ranked<'_>) {
         if !self.is_faulty() || self.brief.is_some() {
             return;
         }

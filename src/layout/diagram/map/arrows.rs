@@ -38,7 +38,7 @@ pub(in crate::layout::diagram) struct Arrow {
 
 impl Arrow {
     /// An arrow for a connection that the text shows without a reference.
-    pub fn known(from: usize, to: usize, words: Phrase, proof: Option<PartId>) -> Self {
+    pub(crate) fn known(from: usize, to: usize, words: Phrase, proof: Option<PartId>) -> Self {
         Self { from, to, health: Health::Ok, label: None, purpose: Caption::Reference { words, proof: proof.map(Box::new) }, is_call: true }
     }
 }

@@ -18,16 +18,16 @@ pub(super) struct CardIndex {
 }
 
 impl CardIndex {
-    pub fn insert(&mut self, id: &ObjectRef, card: usize) {
+    pub(crate) fn insert(&mut self, id: &ObjectRef, card: usize) {
         self.added.insert(digest(id), card);
     }
 
     /// Makes a new index cheap to copy.
-    pub fn settle(self) -> Self {
+    pub(crate) fn settle(self) -> Self {
         Self { settled: self.added.into_iter().collect(), added: BTreeMap::new() }
     }
 
-    pub fn get(&self, id: &ObjectRef) -> Option<usize> {
+    pub(crate) fn get(&self, id: &ObjectRef) -> Option<usize> {
         let wanted = digest(id);
         self.added.get(&wanted).copied().or_else(|| Some(equal_range(&self.settled, |(own, _)| own.cmp(&wanted)).first()?.1))
     }
@@ -38,13 +38,13 @@ impl CardIndex {
 pub(super) struct Listings(Vec<(u64, usize)>);
 
 impl Listings {
-    pub fn new<'a>(cards: impl Iterator<Item = &'a ObjectCard>) -> Self {
+    pub(crate) fn new<'a>(cards: impl Iterator<Item = &'a ObjectCard>) -> Self {
         let mut all: Vec<_> = cards.enumerate().flat_map(|(at, card)| card.objects.iter().map(move |id| (digest(id), at))).collect();
         all.sort_unstable_by_key(|(digest, _)| *digest);
         Self(all)
     }
 
-    pub fn of(&self, id: &ObjectRef) -> impl Iterator<Item = usize> {
+    pub(crate) fn of(&self, id: &ObjectRef) -> impl Iterator<Item = usize> {
         let wanted = digest(id);
         equal_range(&self.0, |(it, _)| it.cmp(&wanted)).iter().map(|(_, card)| *card)
     }

@@ -63,7 +63,7 @@ pub(in crate::layout::diagram) enum Layer {
 }
 
 impl Item {
-    pub fn new(card: ObjectCard, namespace: &str) -> Self {
+    pub(crate) fn new(card: ObjectCard, namespace: &str) -> Self {
         Self {
             card,
             namespace: namespace.to_owned(),
@@ -82,12 +82,12 @@ impl Item {
     }
 
     /// Its card for a place that does not show its namespace.
-    pub fn away_from_home(&self) -> ObjectCard {
+    pub(crate) fn away_from_home(&self) -> ObjectCard {
         ObjectCard { home: Some(self.namespace.clone()).filter(|name| !name.is_empty()), ..self.card.clone() }
     }
 
     /// Whether all its pods have ended without a fault.
-    pub fn has_finished(&self) -> bool {
+    pub(crate) fn has_finished(&self) -> bool {
         self.card.count.all == 0
             && !self.card.is_faulty()
             && self.card.objects.iter().any(|id| id.kind == Kind::Pod)
@@ -95,7 +95,7 @@ impl Item {
     }
 
     /// The objects that can hold a reference.
-    pub fn holders(&self) -> impl Iterator<Item = &ObjectRef> {
+    pub(crate) fn holders(&self) -> impl Iterator<Item = &ObjectRef> {
         self.card.objects.iter().filter(|it| it.kind != Kind::Pod && Some(*it) != self.holder.as_ref()).chain(&self.holder)
     }
 }
@@ -114,7 +114,7 @@ pub(in crate::layout::diagram) struct Inventory {
 
 impl Inventory {
     /// The cards that do not depend on the focus. This visits every pod, so it is done once for a report.
-    pub fn new(report: &Ranked<'_>) -> Self {
+    pub(crate) fn new(report: &Ranked<'_>) -> Self {
         let mut all = Self::default();
         let connected = counted::connected_namespaces(&report.cluster);
         for (namespace, drafts) in gather_each(report) {
@@ -153,7 +153,7 @@ impl Inventory {
     }
 
     /// The indices of the cards that pass a test.
-    pub fn positions(&self, is_wanted: &dyn Fn(&Item) -> bool) -> Vec<usize> {
+    pub(crate) fn positions(&self, is_wanted: &dyn Fn(&Item) -> bool) -> Vec<usize> {
         self.items.iter().enumerate().filter(|(_, item)| is_wanted(item)).map(|(at, _)| at).collect()
     }
 
@@ -175,7 +175,7 @@ impl Inventory {
     }
 
     /// Adds the card of an object that has none yet. Without a namespace, it goes beside the card `near`.
-    pub fn add_object(&mut self, report: &Ranked<'_>, id: &ObjectRef, near: Option<usize>) -> usize {
+    pub(crate) fn add_object(&mut self, report: &Ranked<'_>, id: &ObjectRef, near: Option<usize>) -> usize {
         let near = near.and_then(|at| self.items.get(at));
         let namespace = id.namespace.as_ref().or(near.map(|it| &it.namespace)).map_or("", String::as_str);
         let layer = near.map_or(Layer::Application, |it| it.layer);
@@ -194,7 +194,7 @@ impl Inventory {
     }
 
     /// The card of an object, or of the workload that it belongs to.
-    pub fn find(&self, report: &Ranked<'_>, id: &ObjectRef) -> Option<usize> {
+    pub(crate) fn find(&self, report: &Ranked<'_>, id: &ObjectRef) -> Option<usize> {
         self.index.get(id).or_else(|| self.index.get(&workload_of(report, id)?))
     }
 

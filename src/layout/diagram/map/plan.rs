@@ -95,7 +95,7 @@ pub(super) fn plans(selection: &Selection, most: usize, width: f32) -> Vec<Plan>
 }
 
 impl Plan {
-    pub fn new(selection: &Selection, count: usize, style: Style, width: f32) -> Self {
+    pub(crate) fn new(selection: &Selection, count: usize, style: Style, width: f32) -> Self {
         let items: Vec<&Item> = selection.items.iter().take(count).map(|item| &**item).collect();
         let (mut edges, mut arrows) = (Vec::new(), Vec::new());
         for (at, arrow) in selection.arrows.iter().enumerate().filter(|(_, arrow)| arrow.from.max(arrow.to) < items.len()) {
@@ -138,12 +138,12 @@ impl Plan {
     }
 
     /// The upper edge of the frame and the cards.
-    pub fn top(&self) -> f32 {
+    pub(crate) fn top(&self) -> f32 {
         self.frame.y.min(0.0)
     }
 
     /// The height of the frame and the cards.
-    pub fn height(&self) -> f32 {
+    pub(crate) fn height(&self) -> f32 {
         self.frame.bottom().max(self.size.h) - self.top()
     }
 }

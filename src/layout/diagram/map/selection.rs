@@ -34,7 +34,7 @@ pub(in crate::layout::diagram) struct Selection {
 
 impl Selection {
     /// The map of the cards `members`, which are indices into the inventory.
-    pub fn new(all: &Inventory, namespace: &str, members: &[usize], focus: &Focus<'_>) -> Self {
+    pub(crate) fn new(all: &Inventory, namespace: &str, members: &[usize], focus: &Focus<'_>) -> Self {
         let places: BTreeMap<usize, usize> = members.iter().enumerate().map(|(place, at)| (*at, place)).collect();
         let mut items: Vec<_> = members.iter().filter_map(|at| all.items.get(*at)).cloned().collect();
         for item in items.iter_mut().filter(|it| it.namespace != namespace && !it.namespace.is_empty()) {
@@ -164,7 +164,7 @@ impl Selection {
         self.reorder(&order.list);
     }
 
-    pub fn remove(&mut self, at: usize) {
+    pub(crate) fn remove(&mut self, at: usize) {
         self.reorder(&(0..self.items.len()).filter(|other| *other != at).collect::<Vec<_>>());
         self.essential -= usize::from(at < self.essential);
         self.unfolded -= usize::from(at < self.unfolded);

@@ -7,12 +7,12 @@ use std::rc::Rc;
 pub(in crate::layout::diagram) struct Shared<T>(Rc<T>);
 
 impl<T> Shared<T> {
-    pub fn new(value: T) -> Self {
+    pub(crate) fn new(value: T) -> Self {
         Self(Rc::new(value))
     }
 
     /// Whether it is new, or was changed since it was cloned.
-    pub fn is_unique(&self) -> bool {
+    pub(crate) fn is_unique(&self) -> bool {
         Rc::strong_count(&self.0) == 1
     }
 }

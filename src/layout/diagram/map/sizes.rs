@@ -25,12 +25,12 @@ impl Item {
     }
 
     /// The width for its name and its first detail.
-    pub fn width(&self, head: Head) -> f32 {
+    pub(crate) fn width(&self, head: Head) -> f32 {
         self.card.width(self.name().unwrap_or(self.card.title()), head)
     }
 
     /// The width that a cause keeps for its large words and its callout when the other cards are narrowed.
-    pub fn least_width(&self) -> f32 {
+    pub(crate) fn least_width(&self) -> f32 {
         let reason = self.reason.iter().map(|setting| setting.width() + 2.0 * CALLOUT_MARGIN).fold(0.0, f32::max);
         // A setting may take two lines.
         let reason = if reason > 1.6 * MIN_CAUSE_WIDTH { reason } else { reason.min(MIN_CAUSE_WIDTH) };
@@ -42,18 +42,18 @@ impl Item {
     }
 
     /// Its name as it is drawn.
-    pub fn name(&self) -> Option<&str> {
+    pub(crate) fn name(&self) -> Option<&str> {
         let Caption::Name(name) = &self.card.name else { return None };
         Some(Face::own_name(name, self.shared_words))
     }
 
     /// The head that it gets at this width, where another is `wanted`. A fault needs a line for its reason.
-    pub fn head(&self, wanted: Head, width: f32) -> Head {
+    pub(crate) fn head(&self, wanted: Head, width: f32) -> Head {
         let least = if self.card.is_faulty() { wanted.max(Head::Low) } else { wanted };
         least.for_name(self.name().unwrap_or(self.card.title()), width, self.card.dot_count())
     }
 
-    pub fn height(&self, head: Head, width: f32) -> f32 {
+    pub(crate) fn height(&self, head: Head, width: f32) -> f32 {
         let has_callout = self.has_callout() && head != Head::Line;
         self.card.height(head, width) + if has_callout { self.callout_height(width) + CALLOUT_MARGIN } else { 0.0 }
     }
@@ -67,7 +67,7 @@ impl Item {
     }
 
     /// Adds the card to a canvas.
-    pub fn draw(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, head: Head) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, head: Head) {
         let face = Face {
             head,
             // A workload of another namespace is as real as those in the frame.

@@ -49,7 +49,7 @@ pub(super) struct Tiers {
 
 impl Tiers {
     /// No card is narrower than `least`, unless the room is. The front ends join the other workloads if that lets the layers fit, or saves rows.
-    pub fn new(items: &[&Item], width: f32, least: f32, gap: f32) -> Self {
+    pub(crate) fn new(items: &[&Item], width: f32, least: f32, gap: f32) -> Self {
         let [apart, joined] = [true, false].map(|has_front_ends| Self::of_layers(items, width, least, gap, has_front_ends));
         if !joined.is_stacked && (apart.is_stacked || apart.rows() > joined.rows() + MAX_EXTRA_ROWS) { joined } else { apart }
     }
@@ -76,7 +76,7 @@ impl Tiers {
     }
 
     /// Places cards of these heights. A single layer needs no title.
-    pub fn draw(&self, heights: &[f32]) -> (Drawing, Vec<(Text, Rect)>) {
+    pub(crate) fn draw(&self, heights: &[f32]) -> (Drawing, Vec<(Text, Rect)>) {
         let (w, gap) = (self.card_width, self.gap);
         let mut cards: Vec<Rect> = heights.iter().map(|h| Rect { x: 0.0, y: 0.0, w, h: *h }).collect();
         let (mut titles, mut left, mut top) = (Vec::new(), 0.0, 0.0);

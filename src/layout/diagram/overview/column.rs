@@ -25,11 +25,11 @@ pub(super) struct Column<'a> {
 
 impl Column<'_> {
     /// With the room for its arrows.
-    pub fn width(&self) -> f32 {
+    pub(crate) fn width(&self) -> f32 {
         if self.areas.is_empty() { 0.0 } else { self.scale.column + self.scale.arrow }
     }
 
-    pub fn wanted_height(&self) -> f32 {
+    pub(crate) fn wanted_height(&self) -> f32 {
         self.height(&self.counts(f32::INFINITY))
     }
 
@@ -63,7 +63,7 @@ impl Column<'_> {
         counts
     }
 
-    pub fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, head_height: f32, limit: f32) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, head_height: f32, limit: f32) {
         let (counts, pods_top) = (self.counts(limit), head_height + self.scale.arrow);
         let (mut y, mut spare) = (0.0, (limit - self.height(&counts)).max(0.0));
         for (area, count) in self.areas.iter().zip(counts) {

@@ -44,7 +44,7 @@ fn stacked_head(scale: Scale) -> Head {
 }
 
 impl Components {
-    pub fn height(width: f32, scale: Scale) -> f32 {
+    pub(crate) fn height(width: f32, scale: Scale) -> f32 {
         let cards = if is_one_row(width, scale) {
             scale.head.for_name("", scale.card_width(width, 4), 1).height()
         } else {
@@ -53,12 +53,12 @@ impl Components {
         scale.heading + cards + scale.pad
     }
 
-    pub fn id() -> PartId {
+    pub(crate) fn id() -> PartId {
         group("control-plane", "")
     }
 
     /// Empty if the text says nothing about it, unless the request `needs` it.
-    pub fn new(report: &Report, strip: &[ObjectCard], workloads: &Workloads<'_>, needs: bool) -> Self {
+    pub(crate) fn new(report: &Report, strip: &[ObjectCard], workloads: &Workloads<'_>, needs: bool) -> Self {
         let mut cards: Vec<ObjectCard> = strip.iter().map(|card| from_pods(card, workloads).unwrap_or_else(|| card.clone())).collect();
         let hosting = hosting(&report.cluster);
         let is_unseen = cards.iter().take(CORE.len()).all(|card| card.presence == Drawn::NotShown);
@@ -80,21 +80,21 @@ impl Components {
     }
 
     /// The four components in one line.
-    pub fn shelf(&self) -> Shelf {
+    pub(crate) fn shelf(&self) -> Shelf {
         let cards = [2, 3, 0, 1].into_iter().filter_map(|at| self.cards.get(at)).cloned().collect();
         let title = Card::new(Self::id(), vec![words(phrase!("Control plane", "控制平面"))]);
         Shelf { title, cards, fold: group("control-plane", "+") }
     }
 
-    pub fn has_fault(&self) -> bool {
+    pub(crate) fn has_fault(&self) -> bool {
         self.cards.iter().take(CORE.len()).any(ObjectCard::is_faulty)
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.cards.is_empty()
     }
 
-    pub fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, width: f32, scale: Scale) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, width: f32, scale: Scale) {
         let area = Rect { x, y: 0.0, w: width, h: Self::height(width, scale) };
         let [api_server, etcd, scheduler, controllers, nodes @ ..] = self.cards.as_slice() else { return };
         let band = canvas.add(None, area, Shape::Band, &self.title);

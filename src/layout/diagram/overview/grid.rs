@@ -33,7 +33,7 @@ pub(super) fn plans(tiles: &[Tile], scale: Scale, width: f32) -> Vec<Option<Plan
 
 impl<'a> Grid<'a> {
     /// The lowest arrangement of the tiles.
-    pub fn new(tiles: &'a [Tile], plans: &'a [Option<Plan>], scale: Scale, width: f32) -> Self {
+    pub(crate) fn new(tiles: &'a [Tile], plans: &'a [Option<Plan>], scale: Scale, width: f32) -> Self {
         let most = tiles.iter().map(|tile| tile.cards.len()).max().unwrap_or(1);
         let mut best = Self::with_depth(tiles, plans, scale, width, 1);
         for depth in 2..=most {
@@ -69,7 +69,7 @@ impl<'a> Grid<'a> {
     }
 
     /// The frames, if they are all side by side.
-    pub fn only_row(&self) -> Option<Vec<PartId>> {
+    pub(crate) fn only_row(&self) -> Option<Vec<PartId>> {
         let [row] = self.rows.as_slice() else { return None };
         Some(row.iter().map(|frame| frame.tile.heading.id.clone()).collect())
     }
@@ -100,11 +100,11 @@ impl<'a> Grid<'a> {
         self.scale.heading + row.iter().map(content).fold(0.0, f32::max) + self.scale.pad
     }
 
-    pub fn height(&self) -> f32 {
+    pub(crate) fn height(&self) -> f32 {
         self.rows.iter().map(|row| self.row_height(row) + self.gap()).sum::<f32>() - self.gap()
     }
 
-    pub fn draw(&self, canvas: &mut Canvas, band: usize, corner: Point) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, band: usize, corner: Point) {
         let (scale, w) = (self.scale, self.card_width());
         let mut y = corner.y;
         for row in &self.rows {

@@ -41,30 +41,30 @@ struct Arrangement<'a> {
 }
 
 impl Namespaces {
-    pub fn new(tiles: Vec<Tile>, are_others: bool) -> Self {
+    pub(crate) fn new(tiles: Vec<Tile>, are_others: bool) -> Self {
         Self { applications: tiles.iter().filter(|tile| !tile.is_system).count(), tiles, are_others }
     }
 
-    pub fn id(&self) -> PartId {
+    pub(crate) fn id(&self) -> PartId {
         if self.are_others { group("namespaces", "others") } else { middle() }
     }
 
     /// Whether one of them has a fault, or what the user searches for.
-    pub fn matter(&self) -> bool {
+    pub(crate) fn matter(&self) -> bool {
         self.tiles.iter().any(|tile| tile.heading.matters())
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.tiles.is_empty()
     }
 
     /// Whether there are more tiles than can show their workloads.
-    pub fn is_crowded(&self) -> bool {
+    pub(crate) fn is_crowded(&self) -> bool {
         self.tiles.len() > MAX_LISTED
     }
 
     /// The height at which every application is listed.
-    pub fn wanted_height(&self, width: f32) -> f32 {
+    pub(crate) fn wanted_height(&self, width: f32) -> f32 {
         self.arrange(Size { w: width, h: f32::INFINITY }).height()
     }
 
@@ -109,12 +109,12 @@ impl Namespaces {
     }
 
     /// Whether the cluster is small enough to try its workloads as cards.
-    pub fn has_cards(&self) -> bool {
+    pub(crate) fn has_cards(&self) -> bool {
         self.tiles.iter().all(|tile| tile.has_room && !tile.cards.is_empty())
     }
 
     /// The band with all workloads as cards, and the parts at which the arrows from above and below end.
-    pub fn as_cards(&self, scale: Scale, width: f32) -> (Canvas, Vec<PartId>) {
+    pub(crate) fn as_cards(&self, scale: Scale, width: f32) -> (Canvas, Vec<PartId>) {
         let mut canvas = Canvas::default();
         let plans = grid::plans(&self.tiles, scale, width);
         let grid = Grid::new(&self.tiles, &plans, scale, width);
@@ -142,12 +142,12 @@ impl Namespaces {
         (plan, height)
     }
 
-    pub fn height_in(&self, room: Size) -> f32 {
+    pub(crate) fn height_in(&self, room: Size) -> f32 {
         self.filled(room).1
     }
 
     /// The band with the workloads as rows. It reaches down at least as far as what the canvas already has.
-    pub fn draw(&self, canvas: &mut Canvas, area: Rect) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, area: Rect) {
         let (plan, least) = self.filled(Size { w: area.w, h: area.h });
         let h = if self.is_empty() { least } else { least.max(canvas.bottom() - area.y) };
         let system = words(phrase!("Other system pods", "其他系统 Pod"));

@@ -27,7 +27,7 @@ pub(in crate::layout::diagram) struct Shelf {
 
 impl Shelf {
     /// With 0 `rows`, one row shows each card in one line.
-    pub fn draw(&self, rows: usize, width: f32, scale: Scale) -> Canvas {
+    pub(crate) fn draw(&self, rows: usize, width: f32, scale: Scale) -> Canvas {
         let mut canvas = Canvas::default();
         if self.cards.is_empty() {
             return canvas;

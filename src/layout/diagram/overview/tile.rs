@@ -173,24 +173,24 @@ fn finished_jobs(namespace: &str, jobs: &[&Item]) -> Option<ObjectCard> {
 
 impl Tile {
     /// Its heading above its workloads, which show their states themselves.
-    pub fn frame(&self) -> Card {
+    pub(crate) fn frame(&self) -> Card {
         ObjectCard { state: None, ..self.heading.clone() }.card()
     }
 
     /// Its workloads as rows. A healthy one that is named after its namespace needs no second line.
-    pub fn rows(&self) -> &[ObjectCard] {
+    pub(crate) fn rows(&self) -> &[ObjectCard] {
         match self.cards.as_slice() {
             [only] if !only.matters() && only.name == self.heading.name => &[],
             all => all,
         }
     }
 
-    pub fn as_map(&self, style: Style, width: f32) -> Option<Detail> {
+    pub(crate) fn as_map(&self, style: Style, width: f32) -> Option<Detail> {
         self.map.as_ref().map(|map| Detail::Map(Plan::new(map, map.items.len(), style, width)))
     }
 
     /// `columns` is the number of lists side by side.
-    pub fn height(&self, detail: &Detail, columns: usize) -> f32 {
+    pub(crate) fn height(&self, detail: &Detail, columns: usize) -> f32 {
         match detail {
             Detail::Map(plan) => TILE_HEADING + 2.0 * INSET + plan.size.h + PAD,
             Detail::Rows(count) => match self.rows().len().div_ceil(columns).min(*count) {
@@ -200,7 +200,7 @@ impl Tile {
         }
     }
 
-    pub fn draw(&self, canvas: &mut Canvas, band: usize, rect: Rect, detail: &Detail, columns: usize) {
+    pub(crate) fn draw(&self, canvas: &mut Canvas, band: usize, rect: Rect, detail: &Detail, columns: usize) {
         let is_folded = matches!(detail, Detail::Rows(0)) || self.rows().is_empty();
         let tile = canvas.add(Some(band), rect, Shape::Band, &if is_folded { self.heading.card() } else { self.frame() });
         match (detail, &self.map) {

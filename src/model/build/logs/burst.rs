@@ -20,7 +20,7 @@ pub(super) struct Burst {
 
 impl Burst {
     /// Returns the first error of the burst that this line continues, if that says something else.
-    pub fn add(&mut self, line: &LogLine<'_>, time: Option<Clock>) -> Option<Seen<String>> {
+    pub(crate) fn add(&mut self, line: &LogLine<'_>, time: Option<Clock>) -> Option<Seen<String>> {
         if line.level < Level::Error {
             return None;
         }

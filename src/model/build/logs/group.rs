@@ -48,7 +48,7 @@ pub(super) struct Group {
 
 impl Group {
     /// A group that has not counted its first line yet.
-    pub fn new(line: &LogLine<'_>, part: u32, pod: Option<ObjectRef>, clock: Option<Clock>) -> Self {
+    pub(crate) fn new(line: &LogLine<'_>, part: u32, pod: Option<ObjectRef>, clock: Option<Clock>) -> Self {
         let own = |name: Option<&str>| name.map(str::to_owned);
         let fact = LogFact {
             signature: line.signature.to_owned(),
@@ -67,7 +67,7 @@ impl Group {
         Self { part, log: 0, fact, pod, series, since: clock, last_line: 0, progress: 0, gaps: Default::default(), by_template: Vec::new() }
     }
 
-    pub fn takes(&self, line: &LogLine<'_>, part: u32, pod: Option<&ObjectRef>) -> bool {
+    pub(crate) fn takes(&self, line: &LogLine<'_>, part: u32, pod: Option<&ObjectRef>) -> bool {
         let fact = &self.fact;
         self.part == part
             // Keep a program's last error and its lines without a level apart, so that they do not disappear among other errors.
@@ -79,7 +79,7 @@ impl Group {
             && self.pod.as_ref().map(ObjectRef::workload) == pod.map(ObjectRef::workload)
     }
 
-    pub fn add(&mut self, line: &LogLine<'_>, moment: Moment) {
+    pub(crate) fn add(&mut self, line: &LogLine<'_>, moment: Moment) {
         let is_unknown = line.signature.is_empty();
         self.count(line, moment);
         if is_unknown
@@ -100,7 +100,7 @@ impl Group {
     }
 
     /// The last line was repeated that many times.
-    pub fn repeat(&mut self, times: u64) {
+    pub(crate) fn repeat(&mut self, times: u64) {
         self.fact.count = self.fact.count.saturating_add(times);
         self.series.repeats = self.series.repeats.saturating_add(times);
         self.series.gap_secs /= i64::try_from(times.saturating_add(1)).unwrap_or(i64::MAX);
@@ -110,7 +110,7 @@ impl Group {
     }
 
     /// Gives an undated last line the time of the next dated one.
-    pub fn date(&mut self, time: Clock) {
+    pub(crate) fn date(&mut self, time: Clock) {
         if std::mem::take(&mut self.series.is_undated) {
             let secs = self.series.last.and_then(|earlier| time.since(earlier)).filter(|_| self.series.repeats > 1);
             self.series.gap_secs = self.series.gap_secs.max(secs.unwrap_or_default());
@@ -122,7 +122,7 @@ impl Group {
     }
 
     /// Reduces the group to its last error, and returns the other errors that repeat. A group without repetitions stays whole.
-    pub fn split(&mut self) -> Vec<Self> {
+    pub(crate) fn split(&mut self) -> Vec<Self> {
         let mut others = std::mem::take(&mut self.by_template);
         if others.iter().any(|group| group.fact.count >= MIN_REPEATS)
             && let Some(last) = others.pop()

@@ -28,7 +28,7 @@ pub(in crate::model::build) struct Routines {
 }
 
 impl Routines {
-    pub fn add(&mut self, pod: &str, message: &str, time: Clock, line: Span) {
+    pub(crate) fn add(&mut self, pod: &str, message: &str, time: Clock, line: Span) {
         self.began.get_or_insert(time);
         let key = (hash_of([pod].into_iter()), template_of(message));
         if self.repetitions.len() < MAX_ROUTINES || self.repetitions.contains_key(&key) {

@@ -25,7 +25,7 @@ pub(in crate::model::build) struct Work {
 }
 
 impl Work {
-    pub fn add(&mut self, message: &str, line: Span) {
+    pub(crate) fn add(&mut self, message: &str, line: Span) {
         let has_word =
             |known: &[&str]| message.split([' ', ':', ',', '.']).any(|word| known.iter().any(|own| own.eq_ignore_ascii_case(word)));
         if has_word(&ENDS) {

@@ -102,7 +102,7 @@ pub(super) const STEPS: &[(&str, &str)] =
 pub(in crate::model::graph) const PARTS: &[(&str, &str, &str)] = &[("KafkaNodePool", "metadata.labels.strimzi.io/cluster", "Kafka")];
 
 /// A label or annotation with which a delivery tool marks its objects, because an owner reference cannot cross namespaces.
-pub(crate) struct Mark {
+pub struct Mark {
     pub tool: &'static str,
     pub(super) kind: &'static str,
     pub(super) name: &'static str,

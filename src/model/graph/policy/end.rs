@@ -11,7 +11,7 @@ use crate::model::spec::{Form, Node, ServicePort, Spec};
 
 /// The pods of a workload, one pod, the cluster DNS, or a host outside the cluster.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct End<'a> {
+pub struct End<'a> {
     pub id: Option<&'a ObjectRef>,
     /// The spec with its pod template.
     pub spec: Option<&'a Spec>,
@@ -28,7 +28,7 @@ pub(crate) struct End<'a> {
 
 /// A port of the callee's pods. Without a number and a name, it is unknown.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Port<'a> {
+pub struct Port<'a> {
     pub number: Option<i64>,
     pub name: Option<&'a str>,
     pub protocol: &'a str,
@@ -36,7 +36,7 @@ pub(crate) struct Port<'a> {
 
 impl<'a> End<'a> {
     /// A workload or a pod.
-    pub(crate) fn new(cluster: &'a Cluster, id: &'a ObjectRef) -> Self {
+    pub fn new(cluster: &'a Cluster, id: &'a ObjectRef) -> Self {
         let graph = &cluster.graph;
         let spec = graph.spec(id).filter(|it| it.pod_spec().is_some()).or_else(|| graph.workload_of(cluster, id));
         let pod: Option<&Pod> = cluster.pods.get(id);
@@ -59,7 +59,7 @@ impl<'a> End<'a> {
     }
 
     /// What the selector of a Service or a policy matches, one end for each workload.
-    pub(crate) fn all_selected(cluster: &'a Cluster, holder: &ObjectRef) -> Vec<Self> {
+    pub fn all_selected(cluster: &'a Cluster, holder: &ObjectRef) -> Vec<Self> {
         let graph = &cluster.graph;
         let mut distinct = BTreeMap::new();
         for id in graph.selection(holder).into_iter().flat_map(|it| it.targets.iter()) {
@@ -70,13 +70,13 @@ impl<'a> End<'a> {
     }
 
     /// Any pod that a policy selects, for a text that shows none.
-    pub(crate) fn any_selected(policy: &'a Spec) -> Self {
+    pub fn any_selected(policy: &'a Spec) -> Self {
         let labels = Labels::of_map(policy.root.at("spec.podSelector.matchLabels"), false);
         Self { namespace: policy.namespace(), labels, selected_by: Some(&policy.id), ..Self::default() }
     }
 
     /// A host outside the cluster, with its IP address if that is known.
-    pub(crate) fn outside(address: Option<&'a str>) -> Self {
+    pub fn outside(address: Option<&'a str>) -> Self {
         Self { addresses: address.into_iter().collect(), is_outside: true, ..Self::default() }
     }
 
@@ -85,17 +85,17 @@ impl<'a> End<'a> {
         Self { namespace: Some("kube-system"), labels: Labels::new([("k8s-app", "kube-dns")], true), is_dns: true, ..Self::default() }
     }
 
-    pub(crate) fn label(&self, key: &str) -> Option<&'a str> {
+    pub fn label(&self, key: &str) -> Option<&'a str> {
         self.labels.known.get(key).copied()
     }
 
     /// `app=web,tier=front`.
-    pub(crate) fn printed_labels(&self) -> String {
+    pub fn printed_labels(&self) -> String {
         self.labels.known.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",")
     }
 
     /// Whether its pods send their queries to the cluster DNS.
-    pub(crate) fn uses_cluster_dns(&self) -> bool {
+    pub fn uses_cluster_dns(&self) -> bool {
         match self.spec.and_then(Spec::pod_spec).and_then(|it| it.text_at("dnsPolicy")) {
             Some("None" | "Default") => false,
             Some("ClusterFirstWithHostNet") => true,
@@ -108,7 +108,7 @@ impl<'a> End<'a> {
     }
 
     /// Its port of this number or name.
-    pub(crate) fn port(&self, written: &'a str, protocol: &'a str) -> Port<'a> {
+    pub fn port(&self, written: &'a str, protocol: &'a str) -> Port<'a> {
         if let Ok(number) = written.parse() {
             return Port { number: Some(number), name: None, protocol };
         }
@@ -118,7 +118,7 @@ impl<'a> End<'a> {
     }
 
     /// Its port to which a port of a Service leads. Policies see this one, not that of the Service.
-    pub(crate) fn port_behind(&self, service: &Spec, port: &ServicePort<'a>) -> Port<'a> {
+    pub fn port_behind(&self, service: &Spec, port: &ServicePort<'a>) -> Port<'a> {
         let target = if service.is_headless() { Some(port.number) } else { port.target };
         target.and_then(Node::literal).map_or(Port { number: None, name: None, protocol: port.protocol }, |it| self.port(it, port.protocol))
     }

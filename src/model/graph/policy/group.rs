@@ -23,7 +23,7 @@ type ByPeer<'a> = BTreeMap<Option<(&'a str, &'a str)>, Vec<usize>>;
 
 impl<'a> Group<'a> {
     /// The policies that can change whether a connection with this peer is allowed, in order.
-    pub fn relevant_to(&self, direction: Direction, peer: &End<'a>) -> Vec<&'a Spec> {
+    pub(crate) fn relevant_to(&self, direction: Direction, peer: &End<'a>) -> Vec<&'a Spec> {
         if self.policies.len() < MIN_INDEXED || !peer.labels.is_complete || peer.is_on_host_network() {
             return self.policies.clone();
         }

@@ -9,7 +9,7 @@ use crate::model::spec::{Node, Spec};
 
 /// The field of a policy that comes nearest to allowing a connection.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Miss<'a> {
+pub enum Miss<'a> {
     /// A rule allows the peer, but only on other ports, such as this item.
     Port(&'a Node),
     /// A rule allows the port, but only for other peers, such as this item.

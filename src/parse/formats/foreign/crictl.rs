@@ -86,7 +86,7 @@ pub(super) fn failing_container(text: &str) -> Option<Stated> {
 
 /// The state of a container list, which has the newest container first.
 #[derive(Default)]
-pub struct Containers {
+pub(crate) struct Containers {
     seen: Vec<(&'static str, bool)>,
     /// The first row of each component.
     newest: Vec<(&'static str, String, Span)>,
@@ -98,7 +98,7 @@ pub struct Containers {
 
 impl Containers {
     /// The program of a row whose container keeps exiting: the newest container has exited, or has just replaced one that had.
-    pub fn exits(&mut self, row: &str) -> Option<&'static str> {
+    pub(crate) fn exits(&mut self, row: &str) -> Option<&'static str> {
         let row = Row::parse(row)?;
         let name = row.component()?;
         let exits = match self.seen.iter_mut().find(|(of, _)| *of == name) {

@@ -19,7 +19,7 @@ use crate::parse::table::header::header;
 use crate::parse::table::reading::TableReading;
 
 /// The kind listed by such a table, if one starts at the first line ahead.
-pub fn helm_table_kind(look: Lookahead<'_>) -> Option<&str> {
+pub(crate) fn helm_table_kind(look: Lookahead<'_>) -> Option<&str> {
     let (_, kind) = look.text(0).trim().strip_prefix("==> ")?.rsplit_once('/')?;
     header(look.text(1))?;
     Some(kind.split('(').next().unwrap_or(kind)).filter(|kind| kind.starts_with(|c: char| c.is_ascii_uppercase()))
@@ -31,7 +31,7 @@ const LISTS: &[(&str, &str, &str)] =
     &[("helm list", "NAMESPACE ", "Helm release"), ("helm list", "NAMESPACE\t", "Helm release"), ("flux get", "READY ", "Flux resource")];
 
 /// What a program lists, if it is in `LISTS`.
-pub fn what_is_listed(program: &str, header: &str) -> Option<&'static str> {
+pub(crate) fn what_is_listed(program: &str, header: &str) -> Option<&'static str> {
     LISTS.iter().find(|(own, column, _)| *own == program && header.contains(column)).map(|(.., kind)| *kind)
 }
 
@@ -82,7 +82,7 @@ impl Release {
 }
 
 /// A table of one release, or a list of releases.
-pub struct Related {
+pub(crate) struct Related {
     table: Box<TableReading>,
     /// How many lines precede its header.
     above: usize,
@@ -91,12 +91,12 @@ pub struct Related {
 
 impl Related {
     /// Starts reading a table of one release.
-    pub fn new(kind: &str, look: Lookahead<'_>, context: &Context) -> Self {
+    pub(crate) fn new(kind: &str, look: Lookahead<'_>, context: &Context) -> Self {
         Self { above: 1, ..Self::list(kind, "", look.from(1), context) }
     }
 
     /// Starts reading another program's list.
-    pub fn list(kind: &str, program: &'static str, look: Lookahead<'_>, context: &Context) -> Self {
+    pub(crate) fn list(kind: &str, program: &'static str, look: Lookahead<'_>, context: &Context) -> Self {
         let command = KubectlCommand { verb: "get".to_owned(), resources: vec![plural(kind)], filtered: true, ..KubectlCommand::default() };
         let context = Context { asked: Rc::new(command), ..context.clone() };
         Self { table: Box::new(TableReading::with_header(look, &context)), above: 0, program }

@@ -9,13 +9,13 @@ const FULL_PERCENT: u32 = 90;
 const FULLY_READ: &[&str] = &["df", "ls", "systemctl status", "systemctl", "etcdctl"];
 
 /// Whether a program's output is read in full.
-pub fn is_read(program: &str) -> bool {
+pub(crate) fn is_read(program: &str) -> bool {
     FULLY_READ.contains(&program)
 }
 
 /// The state from the lines read so far.
 #[derive(Default)]
-pub struct Machine {
+pub(crate) struct Machine {
     /// Whether `df` lists inodes rather than space.
     inodes: bool,
     /// The manifest files in a listing.

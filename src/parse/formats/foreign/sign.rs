@@ -24,7 +24,7 @@ pub struct Sign {
 static SIGNS: &[Sign] = include!(concat!(env!("OUT_DIR"), "/signs.rs"));
 
 /// The signature that matches at the first line ahead.
-pub fn find_sign(look: Lookahead<'_>) -> Option<Sign> {
+pub(crate) fn find_sign(look: Lookahead<'_>) -> Option<Sign> {
     let first = bare(look.text(0)).chars().next()?;
     // The first character rules out nearly every signature.
     let may_match = |sign: &Sign| sign.first == first || matches!(sign.first, '…' | '~') || sign.first == '#' && first.is_ascii_digit();
@@ -33,17 +33,17 @@ pub fn find_sign(look: Lookahead<'_>) -> Option<Sign> {
 
 impl Sign {
     /// Whether no other output begins like this.
-    pub fn certain(self) -> bool {
+    pub(crate) fn certain(self) -> bool {
         !self.uncertain
     }
 
     /// Whether the output continues after blank lines.
-    pub fn through_blanks(self) -> bool {
+    pub(crate) fn through_blanks(self) -> bool {
         self.through_blanks
     }
 
     /// Whether another signature of the same program matches at the first line ahead.
-    pub fn continues(self, look: Lookahead<'_>) -> bool {
+    pub(crate) fn continues(self, look: Lookahead<'_>) -> bool {
         SIGNS.iter().any(|sign| sign.program == self.program && sign.matches_at(look))
     }
 
@@ -59,7 +59,7 @@ fn bare(line: &str) -> &str {
 }
 
 /// Whether a line begins with one line of a signature.
-pub fn matches_sign(sign: &str, line: &str) -> bool {
+pub(crate) fn matches_sign(sign: &str, line: &str) -> bool {
     let line = bare(line);
     if sign == "~" {
         return line.len() > 9

@@ -7,7 +7,7 @@ use crate::parse::log::shapes::{dated, leveled, note, read_inner};
 use crate::parse::record::Level;
 
 /// Parses such a line.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let Some((inside, rest)) = text.get(1..).and_then(|it| it.split_once(']')) else { return false };
     let inside = inside.trim();
     if let Some(pod) = inside.strip_prefix("pod/") {

@@ -6,7 +6,7 @@ use crate::parse::log::shapes::{klog, leveled, note, read_inner, shape, syslog};
 use crate::parse::record::Level;
 
 /// Parses a line that begins with a digit.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     if let Some((time, rest)) = date_time(text) {
         set_time(line, time, rest);
         return after_time(rest, line, depth) || {
@@ -39,7 +39,7 @@ fn set_time<'a>(line: &mut Line<'a>, time: &'a str, rest: &'a str) {
 }
 
 /// Parses the text after a time; returns whether it has a known format.
-pub fn after_time<'a>(rest: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
+pub(crate) fn after_time<'a>(rest: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let bare = rest.trim_start_matches([' ', '\t', '|']);
     // The container runtime's format: the stream, and whether the line is complete.
     if let Some(tagged) = bare.strip_prefix("stdout ").or_else(|| bare.strip_prefix("stderr "))

@@ -35,13 +35,13 @@ enum Like {
 }
 
 /// Whether a JSON line is a log line rather than an object.
-pub fn is_json_log(text: &str) -> bool {
+pub(crate) fn is_json_log(text: &str) -> bool {
     let text = text.trim();
     text.starts_with('{') && text.ends_with('}') && seen(text, false).weight() > 0
 }
 
 /// Parses such a line. Its end may be missing, because terminals cut long lines.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let seen = seen(text, true);
     let weight = seen.weight();
     if weight == 0 {
@@ -99,11 +99,11 @@ fn seen(text: &str, stop_early: bool) -> Seen<'_> {
 }
 
 /// The top-level keys of an object with their raw values; strings without quotes.
-pub struct Pairs<'a>(&'a str);
+pub(crate) struct Pairs<'a>(&'a str);
 
 impl<'a> Pairs<'a> {
     /// `text` must begin with a brace.
-    pub fn new(text: &'a str) -> Self {
+    pub(crate) fn new(text: &'a str) -> Self {
         Self(text.strip_prefix('{').unwrap_or_default())
     }
 }

@@ -14,7 +14,7 @@ const HEAD: &str = "9999 99:99:99.";
 const MAX_HEADER_LEN: usize = 160;
 
 /// Parses such a line.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
     let (Some(first), Some(after)) = (text.as_bytes().first(), text.get(1..)) else { return false };
     if !matches_pattern(after, HEAD) {
         return false;
@@ -25,7 +25,7 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
 }
 
 /// Parses a line whose first letter was not copied.
-pub fn read_headless<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
+pub(crate) fn read_headless<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
     if !matches_pattern(text, HEAD) || split_klog(text).is_none() {
         return false;
     }
@@ -35,7 +35,7 @@ pub fn read_headless<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
 }
 
 /// The source file with its line, and the message.
-pub fn split_klog(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_klog(text: &str) -> Option<(&str, &str)> {
     let near = text.as_bytes().get(..text.len().min(MAX_HEADER_LEN))?;
     let end = memmem::find(near, b"] ")?;
     let caller = text.get(..end)?.rsplit(' ').next()?;

@@ -12,7 +12,7 @@ const MAX_WORDS_BEFORE_LEVEL: usize = 5;
 const MAX_GROUP_LEN: usize = 80;
 
 /// Parses a line that begins with its level.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
     let letters = text.bytes().take_while(u8::is_ascii_uppercase).count();
     let (first, rest) = text.split_at_checked(letters).unwrap_or_default();
     let Some(level) = capitals(first) else { return ruby(text, line) };
@@ -42,7 +42,7 @@ fn ruby<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
 }
 
 /// The level in the text after a time, and the message after the level.
-pub fn leading_level(text: &str) -> Option<(Level, &str)> {
+pub(crate) fn leading_level(text: &str) -> Option<(Level, &str)> {
     let mut rest = text;
     for at in 0..MAX_WORDS_BEFORE_LEVEL {
         let tab = rest.starts_with('\t');

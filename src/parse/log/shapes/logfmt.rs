@@ -11,7 +11,7 @@ use crate::parse::log::shapes::note;
 const FIRST: &[&str] = &["time", "ts", "t", "level", "lvl", "msg", "caller", "logger", "timestamp"];
 
 /// Parses such a line.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
     let Some((first, _)) = text.split_once('=') else { return false };
     if !FIRST.contains(&first) {
         return false;
@@ -38,7 +38,7 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
 }
 
 /// Keys and values, quotes removed.
-pub struct Fields<'a>(pub &'a str);
+pub(crate) struct Fields<'a>(pub &'a str);
 
 impl<'a> Iterator for Fields<'a> {
     type Item = (&'a str, &'a str);

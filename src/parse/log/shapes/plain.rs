@@ -30,7 +30,7 @@ const BEGINS: &[(&str, u8, Level, &str)] = &[
 ];
 
 /// Parses such a line.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
     if let Some((_, weight, level, program)) = BEGINS.iter().find(|(begin, ..)| text.starts_with(begin)) {
         note(line, *weight, *level, text);
         if line.program.is_empty() {

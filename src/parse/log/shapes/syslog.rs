@@ -11,7 +11,7 @@ const BARE: &[&str] = &["kernel", "systemd", "audit", "kubelet", "containerd", "
 const MAX_NAME_LEN: usize = 79;
 
 /// Parses such a line.
-pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
+pub(crate) fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let Some((time, rest)) = clock::syslog(text) else { return false };
     if line.time.is_empty() {
         (line.time, line.after_time) = (time, rest);
@@ -20,7 +20,7 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
 }
 
 /// Parses the text after the time: ` host program[123]: message`.
-pub fn tagged<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
+pub(crate) fn tagged<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     let Some(rest) = text.strip_prefix(' ') else { return false };
     let (host, rest) = first_word(rest);
     let Some(rest) = rest.strip_prefix(' ') else { return false };

@@ -93,7 +93,7 @@ impl Kubectl {
     }
 }
 
-pub(crate) fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
+pub fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
     let value_of = |it: &porthole_base::span::Seen<String>| it.value.clone();
     match column {
         "READY" => pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)),
@@ -114,7 +114,7 @@ pub(crate) fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<Stri
     }
 }
 
-pub(crate) fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
+pub fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
     let value_of = |field: &Option<porthole_base::span::Seen<String>>| field.as_ref().map(|it| it.value.clone());
     match column {
         "STATUS" => value_of(&node.status),

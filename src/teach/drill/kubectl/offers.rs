@@ -91,7 +91,7 @@ impl Kubectl {
     }
 
     /// The commands that reproduce the pasted outputs.
-    pub fn commands(&self) -> Vec<String> {
+    pub(crate) fn commands(&self) -> Vec<String> {
         let mut all: Vec<String> = Vec::new();
         let runs = self.pasted.runs.iter().filter(|run| matches!(Typed::read(&run.command), Reading::Kubectl(_)));
         let files = self.pasted.sightings.iter().filter(|it| self.run_with(it.at.text, it.at.from).is_none());
@@ -104,7 +104,7 @@ impl Kubectl {
     }
 
     /// The command that shows a line of a text.
-    pub fn command_of(&self, text: u32, line: u32) -> Option<String> {
+    pub(crate) fn command_of(&self, text: u32, line: u32) -> Option<String> {
         let here = |it: &&Sighting| it.at.has(text, line);
         // Nobody would search a whole list in JSON.
         if let Some(object) = self.pasted.sightings.iter().find(here).filter(|seen| seen.form == Form::Object && self.tree(seen).is_some())

@@ -42,7 +42,7 @@ pub(super) struct Pattern {
 
 impl Pattern {
     /// Compiles a pattern; `None` if it exceeds the size limit.
-    pub fn new(text: &str, options: Options) -> Option<Self> {
+    pub(crate) fn new(text: &str, options: Options) -> Option<Self> {
         // `regex-lite` knows only ASCII case and word boundaries, so both are also handled here.
         let text = if options.ignore_case { text.to_lowercase() } else { text.to_owned() };
         let body = match options.syntax {
@@ -56,7 +56,7 @@ impl Pattern {
         Some(Self { regex: regex.ok()?, options })
     }
 
-    pub fn is_match(&self, line: &str) -> bool {
+    pub(crate) fn is_match(&self, line: &str) -> bool {
         let lowercase = self.options.ignore_case.then(|| line.to_lowercase());
         let line = lowercase.as_deref().unwrap_or(line);
         if !self.options.whole_word {

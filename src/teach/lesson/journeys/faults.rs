@@ -45,20 +45,20 @@ pub(super) struct Faults<'a> {
 
 impl Fault<'_> {
     /// The part that fails, and the part that it cannot reach.
-    pub fn sites(&self) -> (Option<Site>, Option<Site>) {
+    pub(crate) fn sites(&self) -> (Option<Site>, Option<Site>) {
         whereabouts(self.cluster, self.finding).map_or((None, None), |ends| (Some(ends.at), ends.target))
     }
 
-    pub fn is_outage(&self) -> bool {
+    pub(crate) fn is_outage(&self) -> bool {
         self.finding.has_tag(Tag::Outage)
     }
 
-    pub fn names(&self, id: &ObjectRef) -> bool {
+    pub(crate) fn names(&self, id: &ObjectRef) -> bool {
         self.finding.objects().any(|own| own == id)
     }
 
     /// Its title, and the headline of its incident if that is another finding's.
-    pub fn obstacle(self) -> Obstacle {
+    pub(crate) fn obstacle(self) -> Obstacle {
         let title = sentence(&self.finding.title);
         if self.finding.title == *self.headline {
             Obstacle { rank: Some(self.rank), text: title }
@@ -70,7 +70,7 @@ impl Fault<'_> {
 
 impl Obstacle {
     /// What does not work, with the headline of the incident that explains it.
-    pub fn new(effect: Phrase, fault: Option<Fault<'_>>) -> Self {
+    pub(crate) fn new(effect: Phrase, fault: Option<Fault<'_>>) -> Self {
         let Some(fault) = fault else { return Self { rank: None, text: effect } };
         let text = phrase!("{effect} Diagnosis: {headline}.", "{effect}诊断：{headline}。", effect = effect, headline = fault.headline);
         Self { rank: Some(fault.rank), text }
@@ -78,7 +78,7 @@ impl Obstacle {
 }
 
 impl<'a> Faults<'a> {
-    pub fn new(report: &'a Report) -> Self {
+    pub(crate) fn new(report: &'a Report) -> Self {
         let cluster = &report.cluster;
         let mut faults = Self { cluster, all: Vec::new(), by_object: BTreeMap::new(), outages: Vec::new() };
         for incident in &report.diagnosis.incidents {
@@ -103,22 +103,22 @@ impl<'a> Faults<'a> {
         }
     }
 
-    pub fn all(&self) -> &[Fault<'a>] {
+    pub(crate) fn all(&self) -> &[Fault<'a>] {
         &self.all
     }
 
-    pub fn outages(&self) -> impl Iterator<Item = Fault<'a>> {
+    pub(crate) fn outages(&self) -> impl Iterator<Item = Fault<'a>> {
         self.outages.iter().copied()
     }
 
     /// The first fault that names one of the objects and passes the test.
-    pub fn about<'i>(&self, ids: impl IntoIterator<Item = &'i ObjectRef>, test: &dyn Fn(&Fault<'a>) -> bool) -> Option<Fault<'a>> {
+    pub(crate) fn about<'i>(&self, ids: impl IntoIterator<Item = &'i ObjectRef>, test: &dyn Fn(&Fault<'a>) -> bool) -> Option<Fault<'a>> {
         let first_of = |id: &ObjectRef| self.by_object.get(id)?.iter().copied().find(|fault| test(fault));
         ids.into_iter().filter_map(first_of).min_by_key(|fault| fault.rank)
     }
 
     /// The first fault of the pods that are down in the text, or of their lost nodes.
-    pub fn of_pods<'p>(&self, pods: impl IntoIterator<Item = &'p Pod>) -> Option<Fault<'a>> {
+    pub(crate) fn of_pods<'p>(&self, pods: impl IntoIterator<Item = &'p Pod>) -> Option<Fault<'a>> {
         let mut down = Vec::new();
         for pod in pods {
             if on_lost_node(self.cluster, pod) {
@@ -131,12 +131,12 @@ impl<'a> Faults<'a> {
     }
 
     /// The first fault of an instance of a component that is down or missing.
-    pub fn of_role(&self, role: Role) -> Option<Fault<'a>> {
+    pub(crate) fn of_role(&self, role: Role) -> Option<Fault<'a>> {
         let is_missing = |id: &ObjectRef| !self.cluster.pods.contains_key(id) && self.has_role(id, role);
         self.of_pods(self.cluster.pods_of(role)).or_else(|| self.all.iter().copied().find(|fault| fault.finding.objects().any(is_missing)))
     }
 
-    pub fn has_role(&self, id: &ObjectRef, role: Role) -> bool {
+    pub(crate) fn has_role(&self, id: &ObjectRef, role: Role) -> bool {
         role_of(self.cluster, id).is_some_and(|(own, _)| own == role)
     }
 }

@@ -33,7 +33,7 @@ fn shown(case: Case, pods: &[&Pod]) -> Case {
 }
 
 /// Is the API server highly available?
-pub fn highly_available(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn highly_available(input: &Input<'_>) -> Option<Case> {
     let (all, ready) = servers(input.cluster)?;
     let n = all.len();
     // Skip ambiguous cases. With at most one of several left, "only one" is arguably right. If kubectl uses one node's address, the other
@@ -59,7 +59,7 @@ pub fn highly_available(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which control-plane component is broken?
-pub fn what_is_broken(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn what_is_broken(input: &Input<'_>) -> Option<Case> {
     let cluster = input.cluster;
     let parts: Vec<&Pod> = cluster.pods.values().filter(|pod| is_part(pod)).collect();
     cluster.scope.covering(&Kind::Pod, parts.first()?.id.namespace.as_deref())?;
@@ -89,7 +89,7 @@ fn is_part(pod: &Pod) -> bool {
 }
 
 /// Why does kubectl still answer?
-pub fn why_kubectl_answers(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn why_kubectl_answers(input: &Input<'_>) -> Option<Case> {
     let (all, ready) = servers(input.cluster)?;
     (ready > 0 && ready < all.len()).then_some(())?;
     let case = Case::new().with("ready", ready).with("n", all.len());

@@ -15,22 +15,22 @@ fn shown(input: &Input<'_>, role: Role) -> Option<Case> {
 }
 
 /// Which component holds the state?
-pub fn store(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn store(input: &Input<'_>) -> Option<Case> {
     shown(input, Role::Etcd)
 }
 
 /// Which component picks a node for a pod?
-pub fn scheduler(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn scheduler(input: &Input<'_>) -> Option<Case> {
     shown(input, Role::Scheduler)
 }
 
 /// Which component routes Service traffic to pods?
-pub fn proxy(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn proxy(input: &Input<'_>) -> Option<Case> {
     shown(input, Role::KubeProxy)
 }
 
 /// Which component resolves Service names?
-pub fn names(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn names(input: &Input<'_>) -> Option<Case> {
     let dns = pods_of(input.cluster, Role::Dns).find(|pod| pod.component.as_ref().is_some_and(|it| it.product == "coredns"))?;
     // A node-local DNS cache would answer first.
     pods_of(input.cluster, Role::Dns).all(|pod| pod.component.as_ref().is_some_and(|it| it.product == "coredns")).then_some(())?;
@@ -46,13 +46,13 @@ fn static_pod<'a>(input: &Input<'a>) -> Option<&'a Pod> {
 }
 
 /// What happens when a static pod is deleted?
-pub fn delete_static(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn delete_static(input: &Input<'_>) -> Option<Case> {
     let pod = static_pod(input)?;
     Some(Case::new().of(&pod.id.name).with("pod", &pod.id.name).show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
 }
 
 /// Why does the kubelet have no pod?
-pub fn kubelet(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn kubelet(input: &Input<'_>) -> Option<Case> {
     let pod = static_pod(input)?;
     let node = input.cluster.nodes.values().next()?;
     Some(
@@ -63,7 +63,7 @@ pub fn kubelet(input: &Input<'_>) -> Option<Case> {
 }
 
 /// How many schedulers are active at a time?
-pub fn leader(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn leader(input: &Input<'_>) -> Option<Case> {
     let pods: Vec<&Pod> =
         pods_of(input.cluster, Role::Scheduler).filter(|it| it.is_ready() == Some(true) && !on_lost_node(input.cluster, it)).collect();
     let on = pods.iter().all(|pod| pod.flag("leader-elect").is_none_or(|it| it.value == "true"));
@@ -73,7 +73,7 @@ pub fn leader(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which component does an analogy describe?
-pub fn picture(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn picture(input: &Input<'_>) -> Option<Case> {
     const ALL: [(&str, Role); 6] = [
         ("kube-apiserver", Role::ApiServer),
         ("etcd", Role::Etcd),
@@ -107,7 +107,7 @@ const CAUSES: [&str; 11] = [
 ];
 
 /// Which finding of an incident is the cause?
-pub fn cause(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn cause(input: &Input<'_>) -> Option<Case> {
     use crate::diagnose::result::finding::Confidence;
     let findings = &input.report.diagnosis.findings;
     let sure = |it: &&crate::diagnose::result::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();

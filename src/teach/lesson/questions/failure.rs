@@ -16,7 +16,7 @@ use crate::teach::lesson::questions::store::members;
 use crate::whatif::timing::tolerates;
 
 /// The worker nodes. The control plane survives their loss, so their pods are evicted and replaced as usual.
-pub fn workers<'a>(input: &Input<'a>) -> Vec<&'a Node> {
+pub(crate) fn workers<'a>(input: &Input<'a>) -> Vec<&'a Node> {
     let all = || input.cluster.nodes.values();
     let ready = all().filter(|node| node.status.as_ref().is_some_and(|it| it.value == "Ready")).count();
     // With fewer nodes, there may be none left to take the pods.
@@ -43,7 +43,7 @@ fn per_node(pod: &Pod) -> bool {
 }
 
 /// Whether the pod belongs to a StatefulSet.
-pub fn is_stateful(input: &Input<'_>, pod: &Pod) -> bool {
+pub(crate) fn is_stateful(input: &Input<'_>, pod: &Pod) -> bool {
     let set = pod.id.name.rsplit_once('-').map(|(set, _)| set);
     let listed =
         || input.cluster.others_of(&Kind::StatefulSet).any(|it| Some(it.id.name.as_str()) == set && it.id.namespace == pod.id.namespace);
@@ -67,32 +67,32 @@ fn case_for(node: &Node, pod: &Pod, others: &[&Pod]) -> Case {
 }
 
 /// A node loses power. When is a pod of a Deployment replaced?
-pub fn power_cut(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn power_cut(input: &Input<'_>) -> Option<Case> {
     let (node, pod, _) = fates(input, &replaceable)?;
     Some(case_for(node, pod, &[]))
 }
 
 /// Which pod is not replaced without manual intervention?
-pub fn waits_for_a_person(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn waits_for_a_person(input: &Input<'_>) -> Option<Case> {
     let (node, pod, others) = fates(input, &|pod| is_stateful(input, pod))?;
     Some(case_for(node, pod, &others))
 }
 
 /// Which pod is never evicted?
-pub fn stays(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn stays(input: &Input<'_>) -> Option<Case> {
     let (node, pod, others) = fates(input, &per_node)?;
     Some(case_for(node, pod, &others))
 }
 
 /// A node only loses its network. Do its containers stop?
-pub fn cut_off(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn cut_off(input: &Input<'_>) -> Option<Case> {
     // The question makes sense only for a running pod.
     let (node, pod, _) = fates(input, &|pod| replaceable(pod) && pod.is_ready() == Some(true))?;
     Some(case_for(node, pod, &[]))
 }
 
 /// What does `Running` mean for a pod on an unreachable node?
-pub fn old_news(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn old_news(input: &Input<'_>) -> Option<Case> {
     let silent =
         |node: &&Node| node.conditions.get("Ready").is_some_and(|it| it.value.status == "Unknown") && node.is_ready() == Some(false);
     let running = |node: &Node| {
@@ -106,7 +106,7 @@ pub fn old_news(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Why are no pods evicted when every node is lost?
-pub fn all_lost(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn all_lost(input: &Input<'_>) -> Option<Case> {
     let nodes = &input.cluster.nodes;
     let whole = input.cluster.scope.covers_all(&Kind::Node) && nodes.len() > 1;
     (whole && nodes.values().all(|it| it.is_ready() == Some(false))).then_some(())?;
@@ -130,23 +130,23 @@ fn budget(input: &Input<'_>, none: bool) -> Option<Case> {
 }
 
 /// Does a budget help against a power cut?
-pub fn budget_and_power(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn budget_and_power(input: &Input<'_>) -> Option<Case> {
     budget(input, false)
 }
 
 /// What does a budget that allows nothing do to a drain?
-pub fn budget_and_drain(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn budget_and_drain(input: &Input<'_>) -> Option<Case> {
     budget(input, true)
 }
 
 /// What still works after etcd loses quorum?
-pub fn no_majority(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn no_majority(input: &Input<'_>) -> Option<Case> {
     let quorum = input.cluster.topology.quorum?;
     Some(members(Case::new().with("members", quorum.members), input.cluster))
 }
 
 /// How many members are a majority?
-pub fn majority(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn majority(input: &Input<'_>) -> Option<Case> {
     let quorum = input.cluster.topology.quorum.filter(|it| it.members > 2)?;
     let case = Case::new().with("members", quorum.members).with("needed", quorum.needed);
     let case = [1, quorum.needed + 1, quorum.members].into_iter().fold(case, |case, it| case.or(vec![plain("other", it)]));

@@ -46,17 +46,17 @@ fn one(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What does a flag set?
-pub fn meaning(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn meaning(input: &Input<'_>) -> Option<Case> {
     one(input)
 }
 
 /// Which flag sets this?
-pub fn named(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn named(input: &Input<'_>) -> Option<Case> {
     one(input)
 }
 
 /// What is written to an audit log without a policy?
-pub fn audit(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn audit(input: &Input<'_>) -> Option<Case> {
     let pod = server(input)?;
     let path = pod.flag("audit-log-path")?;
     pod.flag("audit-policy-file").is_none().then_some(())?;
@@ -64,14 +64,14 @@ pub fn audit(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Does the API server encrypt Secrets?
-pub fn secrets(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn secrets(input: &Input<'_>) -> Option<Case> {
     let pod = server(input)?;
     pod.flag("encryption-provider-config").is_none().then_some(())?;
     Some(Case::new().show(command_line(pod)?, Phrase::untranslated(&pod.id.name)))
 }
 
 /// Which etcd member does an API server use?
-pub fn own_etcd(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn own_etcd(input: &Input<'_>) -> Option<Case> {
     // With a single member, every choice would be true.
     (input.cluster.topology.control_plane.len() > 1).then_some(())?;
     let pod = server(input)?;
@@ -80,14 +80,14 @@ pub fn own_etcd(input: &Input<'_>) -> Option<Case> {
 }
 
 /// How long are events kept?
-pub fn events(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn events(input: &Input<'_>) -> Option<Case> {
     let pod = server(input)?;
     pod.flag("event-ttl").is_none().then_some(())?;
     Some(Case::new().show(command_line(pod)?, Phrase::untranslated(&pod.id.name)))
 }
 
 /// Which address does kubectl use?
-pub fn address(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn address(input: &Input<'_>) -> Option<Case> {
     let seen = input.cluster.endpoints.first()?;
     let port = seen.value.port?;
     let case = Case::new().with("address", format!("{}:{port}", seen.value.host)).show(seen.span, Phrase::untranslated(&seen.value.what));

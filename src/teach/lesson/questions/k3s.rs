@@ -16,7 +16,7 @@ fn is_k3s(cluster: &Cluster) -> bool {
 }
 
 /// Which pod network does k3s use by default? Asked only if the text does not show which one is in use.
-pub fn default_network(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn default_network(input: &Input<'_>) -> Option<Case> {
     let cluster = input.cluster;
     if !is_k3s(cluster) || cluster.cni.is_some() {
         return None;
@@ -31,7 +31,7 @@ pub fn default_network(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Is the control plane highly available?
-pub fn highly_available(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn highly_available(input: &Input<'_>) -> Option<Case> {
     let cluster = input.cluster;
     if !is_k3s(cluster) || !cluster.scope.covers_all(&Kind::Node) {
         return None;

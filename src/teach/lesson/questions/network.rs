@@ -17,7 +17,7 @@ const INSIDE: [(&str, &str); 5] =
     [("canal", "calico"), ("canal", "flannel"), ("gke-dataplane-v2", "cilium"), ("azure-cni", "cilium"), ("terway", "cilium")];
 
 /// Which pod network?
-pub fn which(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn which(input: &Input<'_>) -> Option<Case> {
     let cni = input.cluster.cni.as_ref()?;
     let case = Case::new().with("cni", products::name(&cni.value)).say("sign", cni.sign.clone());
     // One plugin can route while another enforces policies, so a plugin with pods here cannot be a wrong answer.
@@ -28,7 +28,7 @@ pub fn which(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What does it mean that the list has no pod of the network plugin?
-pub fn not_in_the_list(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn not_in_the_list(input: &Input<'_>) -> Option<Case> {
     let cluster = input.cluster;
     let cni = cluster.cni.as_ref().filter(|it| it.certainty == Certainty::Inferred)?;
     // Other operators share a namespace with their agents, so a list would show both.
@@ -41,7 +41,7 @@ pub fn not_in_the_list(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Does kube-proxy run on every node?
-pub fn kube_proxy(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn kube_proxy(input: &Input<'_>) -> Option<Case> {
     let cluster = input.cluster;
     let pods: Vec<_> = pods_of(cluster, Role::KubeProxy).collect();
     let nodes = cluster.nodes.len();

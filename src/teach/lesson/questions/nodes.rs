@@ -16,7 +16,7 @@ use crate::teach::lesson::case::{Case, Input, plain};
 const MAX_EVIDENCE_LINES: usize = 10;
 
 /// How many control-plane nodes, how many workers?
-pub fn roles(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn roles(input: &Input<'_>) -> Option<Case> {
     let cluster = input.cluster;
     let seen: Vec<_> = cluster.nodes.values().filter_map(|node| Some((node, node.roles_seen?))).collect();
     (cluster.scope.covers_all(&Kind::Node) && !seen.is_empty() && seen.len() == cluster.nodes.len()).then_some(())?;
@@ -51,7 +51,7 @@ pub fn roles(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What does `Ready` prove on a node whose API server is down?
-pub fn what_ready_proves(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn what_ready_proves(input: &Input<'_>) -> Option<Case> {
     let cluster = input.cluster;
     let (node, known, server) = cluster.topology.control_plane.iter().find_map(|member| {
         let known = cluster.nodes.get(&member.node)?.status.as_ref()?;
@@ -79,7 +79,7 @@ fn odd(cluster: &Cluster, cell: fn(&Node) -> Option<&Seen<String>>) -> Option<(&
 }
 
 /// Which node is not ready?
-pub fn not_ready(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn not_ready(input: &Input<'_>) -> Option<Case> {
     let lost: Vec<&Node> = input.cluster.nodes.values().filter(|it| it.is_ready() == Some(false)).collect();
     let [lost] = lost.as_slice() else { return None };
     let case = Case::new().with("node", &lost.id.name).cell("STATUS", lost.status.as_ref()?);
@@ -88,7 +88,7 @@ pub fn not_ready(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which node has a different version?
-pub fn version(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn version(input: &Input<'_>) -> Option<Case> {
     let (odd, same) = odd(input.cluster, |node| node.version.as_ref())?;
     let cell = odd.version.as_ref()?;
     let case = Case::new().with("node", &odd.id.name).with("version", &cell.value).cell("VERSION", cell);
@@ -97,7 +97,7 @@ pub fn version(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which runtime?
-pub fn runtime(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn runtime(input: &Input<'_>) -> Option<Case> {
     let node = input.pick(input.cluster.nodes.values().filter(|it| it.runtime.is_some()).collect())?;
     let cell = node.runtime.as_ref()?;
     let name = |id: &str| match id {
@@ -114,14 +114,14 @@ pub fn runtime(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What becomes of the pods on a cordoned node?
-pub fn cordoned(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn cordoned(input: &Input<'_>) -> Option<Case> {
     let cordoned = |node: &&Node| node.status.as_ref().is_some_and(|it| it.value == "Ready,SchedulingDisabled");
     let node = input.pick(input.cluster.nodes.values().filter(cordoned).collect())?;
     Some(Case::new().of(&node.id.name).with("node", &node.id.name).cell("STATUS", node.status.as_ref()?))
 }
 
 /// What keeps ordinary pods off a control-plane node?
-pub fn taint(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn taint(input: &Input<'_>) -> Option<Case> {
     let own = |node: &Node| {
         let mut taints = node.taints.iter().flatten();
         taints.find(|it| it.value.starts_with("node-role.kubernetes.io/") && it.value.ends_with(":NoSchedule")).cloned()
@@ -133,7 +133,7 @@ pub fn taint(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which node has most CPU left for new pods?
-pub fn room(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn room(input: &Input<'_>) -> Option<Case> {
     let free = |node: &Node| {
         let of = |kind: &str| milli(&node.fields.get(format!("status.{kind}.cpu").as_str())?.value);
         Some(of("allocatable")? - of("allocated")?)

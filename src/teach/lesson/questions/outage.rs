@@ -48,7 +48,7 @@ fn touches(moment: &Moment, pod: &Pod, fate: Fate) -> bool {
 }
 
 /// Until when do Services send requests to a node without power?
-pub fn still_sent(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn still_sent(input: &Input<'_>) -> Option<Case> {
     let serving = |pod: &&Pod| pod.component.is_none() && replica_set(pod).is_some() && pod.is_ready() == Some(true);
     let known = workers(input).into_iter().filter_map(|node| Some((node, input.cluster.pods_on(&node.id.name).find(serving)?)));
     let (node, pod) = input.pick(known.collect())?;
@@ -61,7 +61,7 @@ pub fn still_sent(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which two nodes may fail together?
-pub fn two_lost(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn two_lost(input: &Input<'_>) -> Option<Case> {
     let quorum = input.cluster.topology.quorum.filter(|it| it.members == 3 && it.alive == 3)?;
     let control_plane: Vec<&str> = input.cluster.topology.control_plane.iter().map(|it| it.node.as_str()).collect();
     let [first, second, third] = *control_plane.as_slice() else { return None };
@@ -76,7 +76,7 @@ pub fn two_lost(input: &Input<'_>) -> Option<Case> {
 }
 
 /// How long does scheduling pause when the node of the active scheduler loses power?
-pub fn takeover(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn takeover(input: &Input<'_>) -> Option<Case> {
     let ready = |pod: &&Pod| pod.is_ready() == Some(true) && !on_lost_node(input.cluster, pod);
     let pods: Vec<&Pod> = pods_of(input.cluster, Role::Scheduler).filter(ready).collect();
     let usual =
@@ -123,7 +123,7 @@ fn takeover_answers(secs: u32, stops_writes: bool) -> Case {
 }
 
 /// Which pod holds up a drain?
-pub fn drain_waits(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn drain_waits(input: &Input<'_>) -> Option<Case> {
     let known = simulator(input)?;
     let tried = input
         .cluster
@@ -147,7 +147,7 @@ pub fn drain_waits(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What frees a pod of a StatefulSet from a node that never comes back?
-pub fn delete_node(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn delete_node(input: &Input<'_>) -> Option<Case> {
     let of = |node| input.cluster.pods_on(node).find(|pod| !pod.is_over() && is_stateful(input, pod));
     let known = workers(input).into_iter().filter_map(|node| Some((node, of(&node.id.name)?)));
     let (node, pod) = input.pick(known.collect())?;
@@ -157,7 +157,7 @@ pub fn delete_node(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Why does nothing move when most nodes are lost?
-pub fn most_lost(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn most_lost(input: &Input<'_>) -> Option<Case> {
     let nodes = &input.cluster.nodes;
     let workers = workers(input);
     (!workers.is_empty()).then_some(())?;

@@ -25,7 +25,7 @@ fn one<'a>(input: &Input<'a>, wanted: fn(&Pod) -> bool) -> Option<&'a Pod> {
 }
 
 /// A case about a pod, with the line of its STATUS.
-pub fn about(pod: &Pod) -> Case {
+pub(crate) fn about(pod: &Pod) -> Case {
     let case = Case::new().of(&pod.id.name).with("pod", &pod.id.name).with("at", namespace_flag(&pod.id)).with("status", pod_status(pod));
     match &pod.status {
         Some(it) => case.cell("STATUS", it),
@@ -38,7 +38,7 @@ fn restarts(pod: &Pod) -> u64 {
 }
 
 /// What does READY count?
-pub fn ready_column(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn ready_column(input: &Input<'_>) -> Option<Case> {
     let pod = one(input, |pod| pod_status(pod) == "Running" && pod.ready.as_ref().is_some_and(|it| it.value.total > 1))?;
     let ready = pod.ready.as_ref()?;
     let case = about(pod).with("ready", ready.value.ready).with("total", ready.value.total);
@@ -46,7 +46,7 @@ pub fn ready_column(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Does a pod that is running but not ready get traffic?
-pub fn not_ready(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn not_ready(input: &Input<'_>) -> Option<Case> {
     // The cluster's own pods are seldom behind a Service.
     let waits = |pod: &Pod| {
         let none = pod.ready.as_ref().is_some_and(|it| it.value.total == 1 && it.value.ready == 0);
@@ -56,7 +56,7 @@ pub fn not_ready(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which pod has restarted most?
-pub fn most_restarts(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn most_restarts(input: &Input<'_>) -> Option<Case> {
     let mut pods: Vec<&Pod> = input.cluster.pods.values().filter(|pod| pod.restarts.is_some()).collect();
     pods.order_by_key(|pod| std::cmp::Reverse(restarts(pod)));
     let (most, rest) = pods.split_first()?;
@@ -69,7 +69,7 @@ pub fn most_restarts(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Is a ready pod with many old restarts healthy?
-pub fn many_restarts(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn many_restarts(input: &Input<'_>) -> Option<Case> {
     let pod = one(input, |pod| {
         let long_ago = pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_none_or(|ago| ago > 3_600));
         pod_status(pod) == "Running" && pod.is_ready() == Some(true) && restarts(pod) >= 20 && long_ago
@@ -78,7 +78,7 @@ pub fn many_restarts(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What is going on in a crash loop?
-pub fn crash_loop(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn crash_loop(input: &Input<'_>) -> Option<Case> {
     one(input, |pod| pod_status(pod) == "CrashLoopBackOff").map(about)
 }
 
@@ -89,7 +89,7 @@ const ALIKE: [&[&str]; 2] = [
 ];
 
 /// What does a STATUS value mean?
-pub fn status_meaning(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn status_meaning(input: &Input<'_>) -> Option<Case> {
     let pods = || input.cluster.pods.values().filter(|it| !it.id.is_stand_in());
     let statuses: BTreeSet<&str> = pods().map(pod_status).collect();
     let mut seen: Vec<&str> = statuses.into_iter().collect();
@@ -104,7 +104,7 @@ pub fn status_meaning(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What does an exit code mean?
-pub fn exit_code(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn exit_code(input: &Input<'_>) -> Option<Case> {
     const CODES: [&str; 5] = ["1", "127", "137", "139", "143"];
     let ended = |pod: &&Pod| {
         pod.containers.iter().any(|container| container.exit_code.as_ref().is_some_and(|it| CODES.contains(&&*it.value.to_string())))
@@ -119,7 +119,7 @@ pub fn exit_code(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Why did the kernel kill the container?
-pub fn out_of_memory(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn out_of_memory(input: &Input<'_>) -> Option<Case> {
     fn word(pod: &Pod) -> Option<&porthole_base::span::Seen<String>> {
         let reasons = pod.containers.iter().flat_map(|it| [&it.last_reason, &it.reason]);
         reasons.flatten().find(|it| it.value == "OOMKilled")
@@ -129,7 +129,7 @@ pub fn out_of_memory(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which command shows the log from before a restart?
-pub fn previous_log(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn previous_log(input: &Input<'_>) -> Option<Case> {
     // In a crash loop, the log without `--previous` is that of the last attempt too.
     let pod = one(input, |pod| {
         let single = pod.ready.as_ref().is_some_and(|it| it.value.total == 1);
@@ -140,7 +140,7 @@ pub fn previous_log(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which command shows why a pod does not start?
-pub fn why_not_started(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn why_not_started(input: &Input<'_>) -> Option<Case> {
     let waits = |pod: &Pod| {
         pod.state().is_waiting()
             && !pod_status(pod).starts_with("Init:")
@@ -151,7 +151,7 @@ pub fn why_not_started(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Is a completed Job pod a fault?
-pub fn completed(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn completed(input: &Input<'_>) -> Option<Case> {
     fn of_job(pod: &Pod) -> bool {
         let number = |part: &str| part.len() == 8 && part.bytes().all(|it| it.is_ascii_digit());
         pod.owner.as_ref().map_or_else(|| pod.id.name.split('-').any(number), |it| it.value.kind == Kind::Job)
@@ -160,7 +160,7 @@ pub fn completed(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which pod is the youngest?
-pub fn youngest(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn youngest(input: &Input<'_>) -> Option<Case> {
     let mut pods: Vec<(i64, &Pod)> = input.cluster.pods.values().filter_map(|pod| Some((pod.age_secs.as_ref()?.value, pod))).collect();
     pods.order_by_key(|(age, _)| *age);
     let ((age, first), rest) = pods.split_first()?;
@@ -172,14 +172,14 @@ pub fn youngest(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What does the list not show, and which command does?
-pub fn show_nodes(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn show_nodes(input: &Input<'_>) -> Option<Case> {
     let listing = input.cluster.scope.listings.iter().find(|it| it.kind == Kind::Pod)?;
     input.cluster.pods.values().all(|pod| pod.node.is_none()).then_some(())?;
     Some(Case::new().show(listing.span, Phrase::untranslated("NAME READY STATUS RESTARTS AGE")))
 }
 
 /// On which node does a pod run?
-pub fn its_node(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn its_node(input: &Input<'_>) -> Option<Case> {
     // A static pod has the node in its name.
     let elsewhere = |pod: &Pod| pod.node.as_ref().is_some_and(|it| !pod.id.name.ends_with(&it.value));
     let pod = one(input, elsewhere)?;
@@ -190,7 +190,7 @@ pub fn its_node(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What does READY count for a Deployment?
-pub fn deployment(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn deployment(input: &Input<'_>) -> Option<Case> {
     let all = input.cluster.others_of(&Kind::Deployment).filter(|it| it.fields.contains_key("READY"));
     let known = all.filter_map(|deployment| Some((deployment, deployment.replicas().filter(|it| it.wanted > 1)?)));
     let (it, replicas) = input.pick(known.collect())?;
@@ -199,12 +199,12 @@ pub fn deployment(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What replaces a deleted pod?
-pub fn replaced(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn replaced(input: &Input<'_>) -> Option<Case> {
     one(input, |pod| pod_status(pod) == "Running" && pod.component.is_none() && replica_set(pod).is_some()).map(about)
 }
 
 /// Which pod is evicted first under memory pressure?
-pub fn first_evicted(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn first_evicted(input: &Input<'_>) -> Option<Case> {
     // Pods that exceed their requests are evicted first. `BestEffort` pods always do, and `Guaranteed` pods never. Critical pods are
     // exempt. Source: kubernetes.io, "Node-pressure Eviction"; `evictPod` in pkg/kubelet/eviction/eviction_manager.go.
     let critical = |pod: &Pod| {

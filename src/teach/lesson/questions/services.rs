@@ -31,12 +31,12 @@ fn endpoints<'a>(input: &Input<'a>, service: &Other) -> Option<&'a Other> {
 }
 
 /// Whether the Service has no cluster IP.
-pub fn is_headless(service: &Other) -> bool {
+pub(crate) fn is_headless(service: &Other) -> bool {
     service.field_text(ADDRESS) == "None"
 }
 
 /// The pods behind a Service, by its endpoints or its selector.
-pub fn behind<'a>(input: &Input<'a>, service: &'a Other) -> Vec<&'a Pod> {
+pub(crate) fn behind<'a>(input: &Input<'a>, service: &'a Other) -> Vec<&'a Pod> {
     if let Some(cell) = endpoints(input, service).and_then(|it| it.fields.get("ENDPOINTS")) {
         // A truncated cell such as `10.244.1.6:8080,10.244.3.6:8080 + 3 more...` does not identify all pods.
         let whole = Some(&cell.value).filter(|it| !it.contains('+')).map_or("", String::as_str);
@@ -51,7 +51,7 @@ pub fn behind<'a>(input: &Input<'a>, service: &'a Other) -> Vec<&'a Pod> {
 }
 
 /// Which pod backs a Service?
-pub fn leads_to(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn leads_to(input: &Input<'_>) -> Option<Case> {
     let known: Vec<_> = services(input).into_iter().map(|it| (it, behind(input, it))).collect();
     let all = |pods: &[&Pod]| pods.iter().map(|it| workload_name(it).to_owned()).collect::<BTreeSet<_>>();
     let sure = |(service, pods): &(&Other, Vec<&Pod>)| {
@@ -83,14 +83,14 @@ pub fn leads_to(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What happens to requests to a Service without endpoints?
-pub fn nobody(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn nobody(input: &Input<'_>) -> Option<Case> {
     let empty = services(input).into_iter().filter_map(|it| Some((it, input.cluster.no_endpoints(it)?)));
     let (service, span) = input.pick(empty.collect())?;
     Some(about(service).show(span, Phrase::untranslated("ENDPOINTS <none>")))
 }
 
 /// Which port do the nodes open?
-pub fn node_port(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn node_port(input: &Input<'_>) -> Option<Case> {
     // `80:31208/TCP`
     let ports = |it: &Other| {
         let cell = it.fields.get("PORT(S)")?;
@@ -105,7 +105,7 @@ pub fn node_port(input: &Input<'_>) -> Option<Case> {
 }
 
 /// What does `None` in CLUSTER-IP mean?
-pub fn headless(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn headless(input: &Input<'_>) -> Option<Case> {
     // The name resolves only if DNS works and a pod is ready.
     let works = |pod: &Pod| pod.is_ready() == Some(true) && !on_lost_node(input.cluster, pod);
     let mut dns = pods_of(input.cluster, Role::Dns).peekable();
@@ -116,7 +116,7 @@ pub fn headless(input: &Input<'_>) -> Option<Case> {
 }
 
 /// Which address stays when pods are replaced?
-pub fn stable(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn stable(input: &Input<'_>) -> Option<Case> {
     let digits = |it: &&Other| it.field_text(ADDRESS).contains('.') && it.id.name != "kubernetes";
     let service = input.pick(services(input).into_iter().filter(digits).collect())?;
     let cell = service.field(ADDRESS)?;
@@ -138,7 +138,7 @@ fn of_node(input: &Input<'_>, pod: &Pod) -> bool {
 }
 
 /// Why does a pod have its node's address?
-pub fn host_network(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn host_network(input: &Input<'_>) -> Option<Case> {
     let pod = input.pick(input.cluster.pods.values().filter(|pod| of_node(input, pod)).collect())?;
     let node = &pod.node.as_ref()?.value;
     let case = Case::new().of(&pod.id.name).with("pod", &pod.id.name).with("node", node).cell("IP", pod.ip.as_ref()?);

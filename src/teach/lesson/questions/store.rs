@@ -9,7 +9,7 @@ use crate::model::topology::Presence;
 use crate::teach::lesson::case::{Case, Input};
 
 /// Adds each etcd member's line as evidence, or the list that it is missing from.
-pub fn members(case: Case, cluster: &Cluster) -> Case {
+pub(crate) fn members(case: Case, cluster: &Cluster) -> Case {
     cluster.topology.control_plane.iter().fold(case, |case, member| match &member.etcd {
         Presence::Seen(id) => {
             let note = phrase!("the member on {node}", "{node} 上的成员", node = member.node);
@@ -23,7 +23,7 @@ pub fn members(case: Case, cluster: &Cluster) -> Case {
 }
 
 /// How many members may still be lost?
-pub fn spare(input: &Input<'_>) -> Option<Case> {
+pub(crate) fn spare(input: &Input<'_>) -> Option<Case> {
     let quorum = input.cluster.topology.quorum?;
     let choice = |n: u32| match n {
         0 => phrase!("None: one more failure blocks all writes", "一个也不能：再失去一个就无法写入"),

@@ -25,7 +25,7 @@ use crate::teach::lesson::steps::{MAX_LINES, commands, components, needs, step, 
 const MAX_HIGHLIGHTED_NODES: usize = 60;
 
 /// The steps about nodes, and the first ones about pods.
-pub fn steps(report: &Report) -> Vec<Step> {
+pub(crate) fn steps(report: &Report) -> Vec<Step> {
     let cluster = &report.cluster;
     let nodes = || cluster.nodes.keys().take(MAX_HIGHLIGHTED_NODES).map(|it| PartId::Node(it.clone())).collect::<Vec<_>>();
     let mut steps: Vec<Step> = [
@@ -81,7 +81,7 @@ pub(super) fn is_distribution(cluster: &Cluster, ids: &[&str]) -> bool {
 }
 
 /// The command for the list of pods.
-pub fn list_of_pods() -> finding::Step {
+pub(crate) fn list_of_pods() -> finding::Step {
     command!("kubectl get pods -A -o wide").step(phrase!("the Pods and their status", "Pod 及其状态"))
 }
 
@@ -134,7 +134,7 @@ fn lacks_network_plugin(cluster: &Cluster) -> bool {
 }
 
 /// Why a component has no pod in a complete list.
-pub fn unseen(cluster: &Cluster, product: &str) -> Text {
+pub(crate) fn unseen(cluster: &Cluster, product: &str) -> Text {
     if product == "cni" && lacks_network_plugin(cluster) {
         return text!(
             "No namespace has a Pod of a known plugin, and every node is `NotReady`. Probably none is installed yet.",

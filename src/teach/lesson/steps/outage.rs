@@ -26,7 +26,7 @@ const EARLY_SECS: u32 = 30;
 const MAX_RANKED_NODES: usize = 50;
 
 /// The step; `None` unless the text shows a node that can fail while others survive.
-pub fn steps(report: &Report) -> Option<Step> {
+pub(crate) fn steps(report: &Report) -> Option<Step> {
     let cluster = &report.cluster;
     let node = node(cluster).filter(|_| cluster.nodes.len() != 1)?;
     let course = course(cluster, &[Failure::new(What::Power, &node)]);
@@ -76,7 +76,7 @@ fn moment(it: &Moment) -> Covered {
 }
 
 /// The most instructive node to lose: an etcd member if quorum has no margin, otherwise the node whose loss does most damage.
-pub fn node(cluster: &Cluster) -> Option<String> {
+pub(crate) fn node(cluster: &Cluster) -> Option<String> {
     let topology = &cluster.topology;
     let tight = topology.quorum.is_some_and(|it| it.members > 1 && it.has_majority() && it.failure_tolerance() == 0);
     let ready = |it: &Pod| it.is_ready() == Some(true);

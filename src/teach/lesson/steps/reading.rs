@@ -36,7 +36,7 @@ const AFTER_COMPONENT: [(&str, &str); 4] =
     [("api-server-ha", "kube-apiserver"), ("why-kubectl-answers", "kube-apiserver"), ("quorum-spare", "etcd"), ("not-in-the-list", "cni")];
 
 /// Adds the steps after the components, and puts each vote before anything that reveals its answer.
-pub fn add_steps(report: &Report, steps: &mut Vec<Step>) {
+pub(crate) fn add_steps(report: &Report, steps: &mut Vec<Step>) {
     steps.extend([way(report), flags(report)].into_iter().flatten());
     let questions = every_question(report, 0);
     for vote in TOGETHER.iter().filter_map(|id| vote_step(report, questions.iter().find(|it| it.id == *id)?)) {

@@ -11,7 +11,7 @@ use crate::teach::lesson::Rows;
 const MAX_ROWS: usize = 8;
 
 /// The rows of `objects` in the list that contains most of them, in input order. Empty if they are in no list.
-pub fn rows<'a>(cluster: &Cluster, kind: &Kind, objects: impl Iterator<Item = &'a Vec<Span>>) -> Rows {
+pub(crate) fn rows<'a>(cluster: &Cluster, kind: &Kind, objects: impl Iterator<Item = &'a Vec<Span>>) -> Rows {
     let objects: Vec<&Vec<Span>> = objects.collect();
     let mut sightings: Vec<(Span, usize)> = Vec::new();
     for (object, spans) in objects.iter().enumerate() {

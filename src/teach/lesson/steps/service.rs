@@ -28,7 +28,7 @@ struct Known<'a> {
 }
 
 /// The step, using the most instructive Service in the cluster.
-pub fn steps(report: &Report) -> Option<Step> {
+pub(crate) fn steps(report: &Report) -> Option<Step> {
     let cluster = &report.cluster;
     let mut service = step("service", Case::new(), Vec::new())?;
     let own = own(report);

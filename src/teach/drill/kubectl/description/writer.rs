@@ -15,12 +15,12 @@ pub(super) struct Writer {
 
 impl Writer {
     /// `source` is the value that the line shows, if it has one.
-    pub fn line(&mut self, text: &str, source: Option<&Node>) {
+    pub(crate) fn line(&mut self, text: &str, source: Option<&Node>) {
         let at = source.map(|node| Lines { text: node.span.source.0, from: node.span.line, to: node.span.last });
         self.lines.extend(text.split('\n').map(|line| Line { text: " ".repeat(self.indent) + line, at }));
     }
 
-    pub fn below(&mut self, heading: &str, write: impl FnOnce(&mut Self)) {
+    pub(crate) fn below(&mut self, heading: &str, write: impl FnOnce(&mut Self)) {
         self.line(heading, None);
         self.indent += 2;
         write(self);
@@ -28,7 +28,7 @@ impl Writer {
     }
 
     /// Writes each line of a template whose values the object has. See [`fill`].
-    pub fn template(&mut self, object: &Node, template: &str) {
+    pub(crate) fn template(&mut self, object: &Node, template: &str) {
         for line in template.lines() {
             if let Some(text) = fill(object, line) {
                 let first_path = line.split(['{', '}', '?']).nth(1);
@@ -38,7 +38,7 @@ impl Writer {
     }
 
     /// A label with one value on each line.
-    pub fn values<'a>(&mut self, label: &str, values: impl IntoIterator<Item = &'a Node>, print: impl Fn(&Node) -> String) {
+    pub(crate) fn values<'a>(&mut self, label: &str, values: impl IntoIterator<Item = &'a Node>, print: impl Fn(&Node) -> String) {
         let mut label = format!("{label}:");
         for value in values {
             self.line(&format!("{}\t{}", std::mem::take(&mut label), print(value)), Some(value));
@@ -48,14 +48,14 @@ impl Writer {
         }
     }
 
-    pub fn pairs(&mut self, label: &str, object: &Node, path: &str, separator: &str) {
+    pub(crate) fn pairs(&mut self, label: &str, object: &Node, path: &str, separator: &str) {
         let entries =
             object.at(path).into_iter().flat_map(Node::children).filter(|entry| !entry.key.ends_with("last-applied-configuration"));
         self.values(label, entries, |entry| [&entry.key, separator, entry.text().unwrap_or_default()].concat());
     }
 
     /// A heading above its items, or beside `<none>`.
-    pub fn list(&mut self, label: &str, items: &[&Node], write: impl Fn(&mut Self, &Node)) {
+    pub(crate) fn list(&mut self, label: &str, items: &[&Node], write: impl Fn(&mut Self, &Node)) {
         if items.is_empty() {
             return self.line(&format!("{label}:\t<none>"), None);
         }
@@ -63,7 +63,7 @@ impl Writer {
     }
 
     /// Any value, with its keys as headings.
-    pub fn tree(&mut self, node: &Node, label: &dyn Fn(&str) -> String) {
+    pub(crate) fn tree(&mut self, node: &Node, label: &dyn Fn(&str) -> String) {
         let children = |out: &mut Self| node.children().iter().for_each(|child| out.tree(child, label));
         match (node.key.as_str(), node.text()) {
             _ if node.content == Content::Null => {}
@@ -75,7 +75,7 @@ impl Writer {
     }
 
     /// Adjacent lines that have a further cell share the width of the one before it.
-    pub fn finish(mut self) -> Vec<Line> {
+    pub(crate) fn finish(mut self) -> Vec<Line> {
         const MAX_COLUMNS: usize = 8;
         let width = |line: &Line| line.text.split_once('\t').map(|(cell, _)| cell.chars().count());
         for _ in 0..MAX_COLUMNS {

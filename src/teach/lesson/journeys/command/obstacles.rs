@@ -34,20 +34,20 @@ pub(super) struct Obstacles<'a> {
 }
 
 impl<'a> Obstacles<'a> {
-    pub fn new(report: &'a Report, survivors: &'a Survivors<'a>) -> Self {
+    pub(crate) fn new(report: &'a Report, survivors: &'a Survivors<'a>) -> Self {
         let faults = Faults::new(report);
         let of_nodes = faults.all().iter().filter_map(|fault| Some((*fault, failing_part(fault)?))).collect();
         Self { cluster: &report.cluster, survivors, faults, of_nodes }
     }
 
     /// The scheduler may pick any open node, so the path takes one on which something goes wrong.
-    pub fn node(&self) -> Option<&'a str> {
+    pub(crate) fn node(&self) -> Option<&'a str> {
         let works = |node: &&str| [Actor::Runtime, Actor::Network].into_iter().all(|to| self.on_node(Some(node), to).is_none());
         self.survivors.open_nodes().into_iter().min_by_key(works)
     }
 
     /// What blocks the step with this arrow.
-    pub fn at(&self, arrow: (Actor, Actor), node: Option<&str>) -> Option<Obstacle> {
+    pub(crate) fn at(&self, arrow: (Actor, Actor), node: Option<&str>) -> Option<Obstacle> {
         match arrow {
             (Actor::Kubectl, _) => self.of_api(),
             (_, Actor::Etcd) => self.of_store(),

@@ -57,10 +57,10 @@ pub(super) struct Network<'a> {
 
 impl<'a> Target<'a> {
     /// The usual path, for a text without Services.
-    pub const USUAL: Self =
+    pub(crate) const USUAL: Self =
         Self { start: Start::Route(None), reference: None, service: None, pods: Vec::new(), workloads: Vec::new(), backend_fault: None };
 
-    pub fn has_entry(&self) -> bool {
+    pub(crate) fn has_entry(&self) -> bool {
         !matches!(self.start, Start::Caller(_))
     }
 
@@ -86,7 +86,7 @@ impl<'a> Target<'a> {
 }
 
 impl<'a> Network<'a> {
-    pub fn new(report: &'a Report, survivors: &'a Survivors<'a>) -> Self {
+    pub(crate) fn new(report: &'a Report, survivors: &'a Survivors<'a>) -> Self {
         let cluster = &report.cluster;
         let mut network = Self { report, cluster, survivors, faults: Faults::new(report), no_address: None, dns_outage: None };
         let entries = cluster.others_of(&Kind::Service).filter(|service| exposure(service).is_some() && network.is_of_controller(service));
@@ -97,7 +97,7 @@ impl<'a> Network<'a> {
     }
 
     /// Every request to an application that the text shows.
-    pub fn targets(&self) -> Vec<Target<'a>> {
+    pub(crate) fn targets(&self) -> Vec<Target<'a>> {
         let graph = &self.cluster.graph;
         let mut targets = Vec::new();
         for service in self.cluster.others_of(&Kind::Service).filter(|service| self.is_of_application(service)) {
@@ -124,7 +124,7 @@ impl<'a> Network<'a> {
     }
 
     /// What keeps a request from reaching a part of its path.
-    pub fn obstacle(&self, target: &Target<'a>, to: Actor) -> Option<Obstacle> {
+    pub(crate) fn obstacle(&self, target: &Target<'a>, to: Actor) -> Option<Obstacle> {
         let fault = match (to, target.start) {
             (Actor::Entry, Start::Route(route)) => return self.entry_obstacle(route),
             (Actor::Entry, Start::Exposed(_)) => self.address_fault(target.service?),
