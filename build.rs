@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use porthole_codegen::code::Result;
 use porthole_codegen::files::{read, read_folder, read_tree, write};
-use porthole_codegen::{articles, components, flags, glossary, lesson, purposes, recognition, texts};
+use porthole_codegen::{articles, components, flags, glossary, lesson, purposes, texts};
 
 #[path = "src/diagnose/cause.rs"]
 mod cause;
@@ -17,8 +17,6 @@ fn main() -> ExitCode {
 }
 
 fn generate() -> Result<()> {
-    write("signs.rs", recognition::signs(&read("src/parse/formats/foreign/signs.yaml")?)?)?;
-    write("columns.rs", recognition::columns(&read("src/parse/table/columns.yaml")?)?)?;
     let (products, records) = components::compile(&read_folder("src/model/components")?)?;
     write("products.rs", products)?;
     write("records.rs", records)?;

@@ -47,12 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod ingest; // unpacks archives and links, and decodes bytes into lines
-
-#[doc(hidden)]
-pub mod parse; // recognises output formats and reads them into records
-
-#[doc(hidden)]
 pub mod model; // builds the cluster from records and answers queries about it
 
 #[doc(hidden)]

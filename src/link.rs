@@ -21,11 +21,11 @@ mod reduce;
 pub mod review;
 mod story;
 
+use porthole_read::ingest::link_format::Payload;
 use porthole_redact::MASK;
 use porthole_redact::aliases::{AliasKind, Replacement};
 use porthole_redact::hit::totals;
 
-use crate::ingest::link_format::Payload;
 use crate::link::draft::Draft;
 use crate::report::Report;
 use crate::session::Session;

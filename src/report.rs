@@ -4,14 +4,14 @@ pub mod excerpt;
 pub mod outputs;
 
 use porthole_base::i18n::Phrase;
+use porthole_read::parse::format::MatchCertainty;
+use porthole_read::parse::skim::MAX_MISSES;
+use porthole_read::parse::table::reading::NO_HEADER;
+use porthole_read::parse::unrecognised::{COMPLAINT, PROSE};
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::model::cluster::Cluster;
-use crate::parse::format::MatchCertainty;
-use crate::parse::skim::MAX_MISSES;
-use crate::parse::table::reading::NO_HEADER;
-use crate::parse::unrecognised::{COMPLAINT, PROSE};
 
 /// The format of a yes-or-no answer from the user. A row count of 1 means yes.
 pub const ANSWER: &str = "answer";
@@ -187,8 +187,9 @@ impl BlockReport {
 
 #[cfg(test)]
 mod tests {
+    use porthole_read::parse::describe::reading::description_of;
+
     use super::*;
-    use crate::parse::describe::reading::description_of;
 
     fn typed(command: &str) -> Vec<SourceReport> {
         let block = BlockReport {

@@ -8,15 +8,15 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::diagnose::rules::RULES;
-use porthole::ingest::link_format::Payload;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
-use porthole::parse::correction::Correction;
 use porthole::session::Session;
 use porthole::teach::drill::Drill;
 use porthole::ui::saved::session_file;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_catalogue::entries::{entries, entry};
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::parse::correction::Correction;
 use serde_json::{Map, Value, json};
 
 mod calls;

@@ -3,13 +3,13 @@
 use std::cell::RefCell;
 use std::io::Read;
 
-use porthole::ingest::window::Window;
 use porthole::model::build::Builder;
 use porthole::model::cluster::Cluster;
-use porthole::parse::format::{Context, Sink};
-use porthole::parse::reader::read;
-use porthole::parse::record::Record;
 use porthole_base::span::{SourceId, Span};
+use porthole_read::ingest::window::Window;
+use porthole_read::parse::format::{Context, Sink};
+use porthole_read::parse::reader::read;
+use porthole_read::parse::record::Record;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// The page's allocator.

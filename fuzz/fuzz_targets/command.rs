@@ -1,10 +1,11 @@
 #![no_main]
 
-use libfuzzer_sys::fuzz_target;
-use porthole::ingest::command::{Command, is_tool_command};
-use porthole::parse::kube_context::KubeContext;
-use porthole::parse::kubectl_command::KubectlCommand;
 use porthole_base::span::Span;
+use porthole_read::ingest::command::{Command, is_tool_command};
+use porthole_read::parse::kube_context::KubeContext;
+use porthole_read::parse::kubectl_command::KubectlCommand;
+
+use libfuzzer_sys::fuzz_target;
 
 // Each line is a command, and may switch the context of the next.
 fuzz_target!(|text: &str| {

@@ -3,14 +3,14 @@
 use std::io::Read;
 
 use porthole::diagnose::diagnose;
-use porthole::ingest::sources::Source;
-use porthole::ingest::window::Window;
 use porthole::model::build::Builder;
-use porthole::parse::format::{Context, Sink};
-use porthole::parse::reader::{Read as Block, read};
-use porthole::parse::record::Record;
 use porthole::session::Session;
 use porthole_base::span::{SourceId, Span};
+use porthole_read::ingest::sources::Source;
+use porthole_read::ingest::window::Window;
+use porthole_read::parse::format::{Context, Sink};
+use porthole_read::parse::reader::{Read as Block, read};
+use porthole_read::parse::record::Record;
 
 /// The costly checks run on one input in this many, chosen by its length, so that an input always gets the same checks.
 const COSTLY_EVERY: usize = 16;

@@ -3,12 +3,12 @@
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
 use porthole_base::text;
+use porthole_read::ingest::link_format::Payload;
 
 use crate::compare::compare;
 use crate::export::compared::compose_comparison;
 use crate::export::document::Block;
 use crate::export::markdown::markdown;
-use crate::ingest::link_format::Payload;
 use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::Contents;
 use crate::report::Report;

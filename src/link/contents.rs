@@ -1,13 +1,14 @@
 //! Builds the payload that reproduces a report when it is opened.
 
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::named::Named;
+use porthole_read::parse::message::NOT_COLLECTED;
+
 use crate::diagnose::result::diagnosis::Limit;
-use crate::ingest::link_format::Payload;
-use crate::ingest::link_format::named::Named;
 use crate::link::draft::Draft;
 use crate::link::excerpt::{Choice, Extent, Filter, Visit, excerpt_of};
 use crate::link::notes::Notes;
 use crate::model::remarks::unknown_context_remark;
-use crate::parse::message::NOT_COLLECTED;
 use crate::report::{Report, stop_notices};
 
 /// The name of the input that holds the texts of an opened payload.

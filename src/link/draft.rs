@@ -1,8 +1,8 @@
 //! A text that may be shared, with the diagnosis that its recipient will get.
 
 use porthole_base::span::Span;
+use porthole_read::ingest::link_format::Payload;
 
-use crate::ingest::link_format::Payload;
 use crate::link::contents::{NAME, PREFIX};
 use crate::link::notes::Notes;
 use crate::report::Report;

@@ -10,8 +10,9 @@ mod spread;
 use std::borrow::Cow;
 
 use porthole_base::scan;
+use porthole_read::ingest::link_format::named::Named;
+use porthole_read::parse::formats::alerts::ALERTS;
 
-use crate::ingest::link_format::named::Named;
 use crate::link::contents::PREFIX;
 use crate::link::draft::Place;
 use crate::link::excerpt::kept::Kept;
@@ -20,7 +21,6 @@ use crate::link::excerpt::objects::Objects;
 use crate::link::excerpt::plain::Plain;
 use crate::link::excerpt::spread::Spread;
 use crate::link::reduce::quotes::Wanted;
-use crate::parse::formats::alerts::ALERTS;
 use crate::report::{BlockReport, Report, SourceReport};
 
 /// Receives a source index, a line number and the text of that line.

@@ -2,8 +2,8 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::strings::truncate;
+use porthole_read::ingest::link_format::{Payload, letters};
 
-use crate::ingest::link_format::{Payload, letters};
 use crate::link::cover::Cover;
 use crate::link::{COMFORTABLE, opened};
 

@@ -1,10 +1,11 @@
 //! Recognises every shared form, for the page and the terminal: a link, a message with a link, a `.porthole` file and a saved page.
 
-use crate::ingest::link_format::Payload;
-use crate::ingest::link_format::flaw::Flaw;
-use crate::ingest::link_format::saved_page::{PAGE_HEAD_LEN, is_page};
-use crate::ingest::link_format::wrapped::{is_parcel, payload_of_file};
-use crate::ingest::unpack::Limits;
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::flaw::Flaw;
+use porthole_read::ingest::link_format::saved_page::{PAGE_HEAD_LEN, is_page};
+use porthole_read::ingest::link_format::wrapped::{is_parcel, payload_of_file};
+use porthole_read::ingest::unpack::Limits;
+
 use crate::link::message::{FoundLink, find_link};
 
 /// The number of bytes that [`may_be_shared`] needs.

@@ -2,9 +2,10 @@
 
 mod escapes;
 
+use porthole_read::ingest::link_format::MARK;
+use porthole_read::ingest::link_format::wrapped::{DRILL, declared_length};
+
 use self::escapes::ESCAPES;
-use crate::ingest::link_format::MARK;
-use crate::ingest::link_format::wrapped::{DRILL, declared_length};
 use crate::session::preview::{Output, begins_like_output, declares_objects};
 
 const IN_LINK: &str = "#d=";

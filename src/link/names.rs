@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_read::parse::cell::is_name;
 use porthole_redact::aliases::{Aliases, HideOptions, Names};
 
 use crate::diagnose::result::finding::Finding;
@@ -17,7 +18,6 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::spec::Node;
-use crate::parse::cell::is_name;
 use crate::report::Report;
 
 /// Registries that everyone uses.

@@ -15,7 +15,8 @@ pub(super) mod withheld;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::Payload;
+
 use crate::link::draft::Draft;
 use crate::link::reduce::outline::{Edits, Marks, Outline};
 use crate::report::Report;

@@ -1,8 +1,7 @@
 //! The content of a link or a file as plain text, for the user to review before sharing it.
 
 use porthole_base::visible::reveal_for_page;
-
-use crate::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::Payload;
 
 /// The notes (corrections, dismissals and the cover), then each text under its name. Invisible characters are made visible.
 pub fn review_text(payload: &Payload) -> String {

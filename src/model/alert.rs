@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
+use porthole_read::parse::formats::alerts::Alert;
 
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-use crate::parse::formats::alerts::Alert;
 
 impl Cluster {
     /// Each alert once, with its object. Every cluster has some alerts, so those in a bundle do not count.

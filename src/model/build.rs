@@ -56,6 +56,10 @@ use std::rc::Rc;
 
 use porthole_base::kind::{Kind, is_foreign};
 use porthole_base::order::Map;
+use porthole_read::parse::cell::is_name;
+use porthole_read::parse::outline::{Field, find};
+use porthole_read::parse::record::{Described, Object, Row};
+use porthole_read::parse::unit_report::UnitReport;
 
 pub use self::roots::{Builders, Placement};
 use crate::model::build::budget::Budget;
@@ -67,10 +71,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::Cautions;
-use crate::parse::cell::is_name;
-use crate::parse::outline::{Field, find};
-use crate::parse::record::{Described, Object, Row};
-use crate::parse::unit_report::UnitReport;
 
 /// Collects the records of each part as observations; [`clusters`](Builder::clusters) turns them into clusters.
 #[derive(Default)]

@@ -3,11 +3,11 @@
 use porthole_base::command_line::clients::program;
 use porthole_base::command_line::{CommandLine, main_command};
 use porthole_base::shell_kind::Shell;
+use porthole_read::parse::cell::is_name;
 
 use crate::model::cluster::Cluster;
 use crate::model::failed_read::FailedRead;
 use crate::model::provenance::{Origin, Provenance};
-use crate::parse::cell::is_name;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Client {

@@ -7,6 +7,7 @@ use porthole_base::order::{self, Map};
 use porthole_base::phrase;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
+pub use porthole_read::parse::record::MessageClass;
 
 use crate::model::change::Change;
 use crate::model::component::{Certainty, Role};
@@ -21,7 +22,6 @@ use crate::model::pods::Pods;
 use crate::model::provenance::Provenance;
 use crate::model::scope::Scope;
 use crate::model::topology::Topology;
-pub use crate::parse::record::MessageClass;
 
 /// A cluster as the text shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -213,7 +213,7 @@ pub struct KubectlMessage {
 impl KubectlMessage {
     /// Whether it only records that a collection lacks the output of its command.
     pub fn is_collection_gap(&self) -> bool {
-        self.text.starts_with(crate::parse::message::NOT_COLLECTED)
+        self.text.starts_with(porthole_read::parse::message::NOT_COLLECTED)
     }
 }
 

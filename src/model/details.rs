@@ -12,12 +12,12 @@ use std::sync::Arc;
 use porthole_base::order::Map;
 use porthole_base::span::{Seen, Span};
 use porthole_base::tree::{Place, Tree, Value, json};
+use porthole_read::parse::objects::json_text::{FILTER, Straight};
+use porthole_read::parse::record::Places;
 
 pub(crate) use self::shared_text::LastText;
 use self::shared_text::SharedText;
 use crate::model::masking;
-use crate::parse::objects::json_text::{FILTER, Straight};
-use crate::parse::record::Places;
 
 /// Extracts the fields of a value.
 pub(crate) type Make = fn(Value<'_>, &dyn Places) -> Map<String, Seen<String>>;

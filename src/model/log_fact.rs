@@ -5,11 +5,11 @@ use porthole_base::span::Span;
 use porthole_base::time::Stamp;
 use porthole_catalogue::code_name::{self, CodeName};
 use porthole_catalogue::{Circumstances, Meaning, chain};
+pub use porthole_read::parse::record::Level;
+pub use porthole_read::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-pub use crate::parse::record::Level;
-pub use crate::parse::record::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 
 /// Services of a node, whose journal names the host.
 const OF_NODE: &[&str] = &[

@@ -8,6 +8,7 @@ use porthole_base::shell_kind::Shell;
 use porthole_base::span::{Seen, SourceId, Span};
 use porthole_base::text;
 use porthole_base::time::{Clock, Stamp};
+use porthole_read::parse::formats::alerts::Alert;
 
 use crate::model::client::Client;
 use crate::model::cluster::Cluster;
@@ -19,7 +20,6 @@ use crate::model::timing::Timing;
 use crate::model::traffic::Traffic;
 use crate::model::unit::Unit;
 use crate::model::unjudged::Unjudged;
-use crate::parse::formats::alerts::Alert;
 
 /// The provenance of everything that was read about a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

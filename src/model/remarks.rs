@@ -1,8 +1,9 @@
 //! What Porthole records about a text that it has written, and the text itself cannot show. Each fact is one line.
 
+use porthole_read::parse::cell::is_name;
+use porthole_read::parse::message::REMARK;
+
 use crate::model::unjudged::UnjudgedKind;
-use crate::parse::cell::is_name;
-use crate::parse::message::REMARK;
 
 const SENDER_LOGS: &str = "the sender's logs had ";
 const UNJUDGED: &str = "not judged: ";

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_catalogue::level::Level;
+use porthole_read::parse::cell::is_name;
 
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::model::event::Event;
@@ -19,7 +20,6 @@ use crate::model::pod_in::pod_in;
 use crate::model::provenance::Origin;
 use crate::model::status::State;
 use crate::model::status::words::polarity;
-use crate::parse::cell::is_name;
 
 /// Where a message comes from. It decides which command would reveal more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

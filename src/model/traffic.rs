@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, VecDeque};
 use porthole_base::span::Span;
 use porthole_base::strings::hash_of;
 use porthole_base::time::Clock;
+use porthole_read::parse::log::access::Request;
 
 use crate::model::object_ref::ObjectRef;
-use crate::parse::log::access::Request;
 
 /// These limits keep memory from growing with the log. The oldest requests, and the flows that were idle for longest, are dropped.
 const MAX_REQUESTS: usize = 100;

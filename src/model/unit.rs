@@ -2,11 +2,11 @@
 
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_read::parse::unit_report::UnitReport;
+pub use porthole_read::parse::unit_report::UnitState;
 
 use crate::model::log_fact::LogFact;
 use crate::model::timing::Timing;
-use crate::parse::unit_report::UnitReport;
-pub use crate::parse::unit_report::UnitState;
 
 /// From this many restarts on, a unit keeps crashing.
 const MIN_RESTARTS: u32 = 3;

@@ -1,7 +1,8 @@
 //! Inputs that are the output of a command which they do not show.
 
-use crate::ingest::decode::{Decoder, HEAD, sniff};
-use crate::ingest::origin::Origin;
+use porthole_read::ingest::decode::{Decoder, HEAD, sniff};
+use porthole_read::ingest::origin::Origin;
+
 use crate::session::{Input, Session};
 
 impl Session {

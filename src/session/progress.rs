@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::io::{self, Read};
 use std::ops::ControlFlow;
 
-use crate::ingest::origin::Origin;
+use porthole_read::ingest::origin::Origin;
 
 /// Receives the bytes read and the bytes in total.
 pub(super) type Callback = Box<dyn FnMut(u64, u64) -> ControlFlow<()>>;

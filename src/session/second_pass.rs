@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use porthole_base::span::{Seen, SourceId, Span};
 use porthole_catalogue::distinct_fault;
 use porthole_catalogue::level::Level;
+use porthole_read::ingest::sources::lines_of;
+use porthole_read::parse::formats::installer::is_failed_task;
+use porthole_read::parse::log::said::{message_of_line, truncate};
+use porthole_read::parse::log::shapes::line as log_line;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Severity;
 use crate::diagnose::result::verdict::Verdict;
-use crate::ingest::sources::lines_of;
 use crate::model::cluster::Cluster;
 use crate::model::statement::statements;
-use crate::parse::formats::installer::is_failed_task;
-use crate::parse::log::said::{message_of_line, truncate};
-use crate::parse::log::shapes::line as log_line;
 use crate::report::SourceReport;
 use crate::session::Session;
 

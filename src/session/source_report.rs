@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_read::ingest::sources::Source;
+use porthole_read::parse::reader::Read as Block;
+use porthole_read::parse::unrecognised::not_recognised;
 use porthole_redact as redact;
 
-use crate::ingest::sources::Source;
-use crate::parse::reader::Read as Block;
-use crate::parse::unrecognised::not_recognised;
 use crate::report::{BlockReport, IssueReport, SourceReport, is_complaint};
 
 pub(super) fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {

@@ -5,16 +5,16 @@ use std::rc::Rc;
 
 use porthole_base::phrase;
 use porthole_base::span::SourceId;
+use porthole_read::ingest::decode::MakeGb18030;
+use porthole_read::ingest::sources::Source;
+use porthole_read::ingest::window::Window;
+use porthole_read::parse::correction::Correction;
+use porthole_read::parse::format::MatchCertainty;
+use porthole_read::parse::kube_context::KubeContext;
+use porthole_read::parse::reader::read_in;
 
-use crate::ingest::decode::MakeGb18030;
-use crate::ingest::sources::Source;
-use crate::ingest::window::Window;
 use crate::model::build::budget::{Amounts, Budget, Resource};
 use crate::model::build::{Builder, Builders, Placement};
-use crate::parse::correction::Correction;
-use crate::parse::format::MatchCertainty;
-use crate::parse::kube_context::KubeContext;
-use crate::parse::reader::read_in;
 use crate::report::{BlockReport, SourceReport};
 use crate::session::source_report::source_report;
 use crate::session::stop::Stop;

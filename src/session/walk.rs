@@ -4,10 +4,10 @@ use std::io::Read;
 use std::ops::ControlFlow;
 
 use porthole_base::span::SourceId;
+use porthole_read::ingest::sources::offset;
+use porthole_read::ingest::unpack::{Limits, unpack};
+use porthole_read::ingest::window::Window;
 
-use crate::ingest::sources::offset;
-use crate::ingest::unpack::{Limits, unpack};
-use crate::ingest::window::Window;
 use crate::report::UNREAD_REST;
 use crate::session::Session;
 

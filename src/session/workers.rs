@@ -10,7 +10,8 @@ use std::sync::mpsc::{self, Receiver, Sender, SyncSender, TryRecvError};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, Scope};
 
-use crate::ingest::decode::{HEAD, sniff};
+use porthole_read::ingest::decode::{HEAD, sniff};
+
 use crate::model::build::budget::{Amounts, Resource};
 use crate::model::build::detached::Detached;
 use crate::session::reading::{Reading, Scheduler};

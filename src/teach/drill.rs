@@ -29,8 +29,7 @@ mod symptom;
 mod typed;
 
 use porthole_base::i18n::Phrase;
-
-use crate::ingest::link_format::named::Named;
+use porthole_read::ingest::link_format::named::Named;
 
 /// The contents of a drill.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

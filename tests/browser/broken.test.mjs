@@ -48,7 +48,7 @@ function breakFirstWorker({ way, add, call, sound }) {
     const soundHandle = wasm_bindgen.worker_handle;
     wasm_bindgen.worker_handle = (request, attached, file) => {
       if (request !== 'break_down') return soundHandle(request, attached, file);
-      portholePanic('src/parse/formats/table.rs:12:5');
+      portholePanic('crates/read/src/parse/formats/table.rs:12:5');
       throw new WebAssembly.RuntimeError(attached);
     };`;
   const SoundBlob = Blob;

@@ -5,12 +5,12 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use porthole::ingest::window::Window;
-use porthole::parse::format::{Context, MatchCertainty, Sink};
-use porthole::parse::reader::{Read, read};
-use porthole::parse::record::Record;
-use porthole::parse::table::kinds::printed;
 use porthole_base::span::{SourceId, Span};
+use porthole_read::ingest::window::Window;
+use porthole_read::parse::format::{Context, MatchCertainty, Sink};
+use porthole_read::parse::reader::{Read, read};
+use porthole_read::parse::record::Record;
+use porthole_read::parse::table::kinds::printed;
 use proptest::prelude::*;
 
 use crate::support::fixture::{Case, Cases};

@@ -6,15 +6,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use porthole::ingest::window::Window;
-use porthole::parse::format::{Context, Sink};
-use porthole::parse::log::said::time_of_line;
-use porthole::parse::log::shapes::line;
-use porthole::parse::reader::{Read, read};
-use porthole::parse::record::{LogLine, Record};
 use porthole_base::span::{SourceId, Span};
 use porthole_catalogue::PEOPLE;
 use porthole_catalogue::entries::entries;
+use porthole_read::ingest::window::Window;
+use porthole_read::parse::format::{Context, Sink};
+use porthole_read::parse::log::said::time_of_line;
+use porthole_read::parse::log::shapes::line;
+use porthole_read::parse::reader::{Read, read};
+use porthole_read::parse::record::{LogLine, Record};
 use proptest::prelude::*;
 
 use crate::support::fixture::Cases;

@@ -1,9 +1,10 @@
 //! Recorded kubectl output: the format of each block, and the cluster that is built from it.
 
-use crate::support::{blocks, corpus, read, session};
-use porthole::parse::correction::{CorrectedFields, Correction};
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_read::parse::correction::{CorrectedFields, Correction};
+
+use crate::support::{blocks, corpus, read, session};
 
 /// Objects by kind, and pods by STATUS, as far as the text shows them.
 fn counts(report: &Report) -> String {

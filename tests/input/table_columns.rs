@@ -2,13 +2,13 @@
 
 use std::io::Read;
 
-use porthole::ingest::window::Window;
-use porthole::parse::format::{Context, Sink};
-use porthole::parse::reader::read;
-use porthole::parse::record::Record;
-use porthole::parse::table::kinds::identify;
 use porthole_base::kind::Kind;
 use porthole_base::span::{SourceId, Span};
+use porthole_read::ingest::window::Window;
+use porthole_read::parse::format::{Context, Sink};
+use porthole_read::parse::reader::read;
+use porthole_read::parse::record::Record;
+use porthole_read::parse::table::kinds::identify;
 use proptest::prelude::*;
 
 /// Rows as they were read: the resource, and each cell with its header.

@@ -6,7 +6,6 @@ use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::scene::Scene;
-use porthole::parse::correction::{CorrectedFields, Correction};
 use porthole::teach::lesson::{Question, questions};
 use porthole::ui::route::part_word;
 use porthole::ui::worker::handler::Handler;
@@ -14,6 +13,7 @@ use porthole::ui::worker::protocol::{AnalysisOptions, Request, Response, decode,
 use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::{WorkerState, sample};
 use porthole_base::i18n::Lang;
+use porthole_read::parse::correction::{CorrectedFields, Correction};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 

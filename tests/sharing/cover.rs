@@ -1,7 +1,5 @@
 //! A link carries the sender's note, incident and log, masked like the rest.
 
-use porthole::ingest::link_format::Payload;
-use porthole::ingest::link_format::letters;
 use porthole::link::cover::{Cover, CoverDraft};
 use porthole::link::headline::with_headline;
 use porthole::link::names::aliases;
@@ -11,6 +9,8 @@ use porthole::link::outgoing::contents::Contents;
 use porthole::link::review::review_text;
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::letters;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
 

@@ -10,9 +10,9 @@ use porthole::link::notes::Notes;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
 use porthole::model::object_ref::ObjectRef;
-use porthole::parse::correction::{CorrectedFields, Correction};
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::aliases::HideOptions;
 
 use crate::support::parallel;

@@ -1,8 +1,8 @@
 //! The link format: texts survive a round trip, and truncation or alteration is detected.
 
-use porthole::ingest::link_format::Payload;
-use porthole::ingest::link_format::flaw::Flaw;
-use porthole::ingest::link_format::named::Named;
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::flaw::Flaw;
+use porthole_read::ingest::link_format::named::Named;
 use proptest::prelude::*;
 
 fn packed(texts: &[String]) -> Payload {

@@ -1,11 +1,11 @@
 //! A link keeps the class, module, migration or route that a fault is about, and no private value in the same place.
 
-use porthole::ingest::link_format::Payload;
 use porthole::link::cover::CoverDraft;
 use porthole::link::names::aliases;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::review::review_text;
+use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
 

@@ -9,7 +9,6 @@ use porthole::export::drawio::drawio;
 use porthole::export::line::Line;
 use porthole::export::mermaid::mermaid;
 use porthole::export::text::text;
-use porthole::ingest::link_format::Payload;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::table::RowsRequest;
@@ -25,6 +24,7 @@ use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextFor
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
+use porthole_read::ingest::link_format::Payload;
 use porthole_redact as redact;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;

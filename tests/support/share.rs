@@ -1,6 +1,5 @@
 //! Shares a report as the terminal program and the page do.
 
-use porthole::ingest::link_format::Payload;
 use porthole::link::contents::NAME;
 use porthole::link::cover::CoverDraft;
 use porthole::link::names::aliases;
@@ -13,6 +12,7 @@ use porthole::ui::worker::protocol::{AnalysisOptions, Response};
 use porthole::ui::worker::sharing::{Review, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
+use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::HideOptions;
 
 pub const HIDE_ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
 use porthole::collect::script::Shell;
-use porthole::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::Payload;
 
 use crate::support::program::{err, out, porthole, scratch};
 

@@ -1,7 +1,7 @@
 //! GB18030 decoding with `encoding_rs`. The page uses the browser's decoder instead.
 
 use encoding_rs::{CoderResult, Decoder, GB18030};
-use porthole::ingest::decode::Gb18030;
+use porthole_read::ingest::decode::Gb18030;
 
 /// A decoder of GB18030.
 pub fn decoder() -> Box<dyn Gb18030> {

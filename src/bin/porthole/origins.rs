@@ -6,7 +6,7 @@ use std::io::{self, IsTerminal, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use porthole::ingest::origin::Origin;
+use porthole_read::ingest::origin::Origin;
 
 use crate::progress;
 

@@ -7,13 +7,13 @@ use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use porthole::ingest::link_format::Payload;
 use porthole::link::cover::Cover;
 use porthole::link::outgoing::contents::Scope;
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_read::ingest::link_format::Payload;
 
 use self::page::{Page, open_in_browser};
 use crate::options::Options;

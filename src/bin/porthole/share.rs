@@ -1,7 +1,6 @@
 //! Makes what the terminal program shares, and prints the list that its sender reviews.
 
 use porthole::export::clean::printable;
-use porthole::ingest::link_format::Payload;
 use porthole::link::cover::CoverDraft;
 use porthole::link::names::aliases;
 use porthole::link::outgoing::Outgoing;
@@ -11,6 +10,7 @@ use porthole::report::Report;
 use porthole::session::Session;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
+use porthole_read::ingest::link_format::Payload;
 
 use crate::options::{Format, Options};
 use crate::output::{log_part, notice};

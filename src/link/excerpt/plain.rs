@@ -6,8 +6,8 @@ use std::fmt::Write as _;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
 use porthole_base::time::duration::human_duration;
+use porthole_read::ingest::link_format::named::Named;
 
-use crate::ingest::link_format::named::Named;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;
 use crate::report::Report;

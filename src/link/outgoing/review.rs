@@ -6,9 +6,9 @@ use std::rc::Rc;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 
-use crate::ingest::link_format::Payload;
 use crate::link::draft::Draft;
 use crate::link::notes::Notes;
 use crate::link::outgoing::{Outgoing, without_false_all_clear};

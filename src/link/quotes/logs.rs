@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
+use porthole_read::parse::log::access::METHODS;
 use porthole_redact::replace_ranges;
 
 use crate::link::quotes::{Found, Occurrence, QuoteKind};
-use crate::parse::log::access::METHODS;
 
 /// The lines that kubectl's dump and the excerpt itself put into a log.
 const FRAMES: [&str; 3] = ["==== ", "last message repeated ", "… "];

@@ -7,11 +7,11 @@ use std::ops::Range;
 use porthole_base::command_line::clients::{is_other_tool, is_tool, is_wrapper, program};
 use porthole_base::command_line::{CommandLine, LOG_VIEWERS};
 use porthole_base::shell::{self, Token};
+use porthole_read::parse::log::access::METHODS;
 use porthole_redact::personal::private_values;
 use porthole_redact::{MASK, replace_ranges};
 
 use crate::link::redacted::requests::{Numbers, Requests};
-use crate::parse::log::access::METHODS;
 use crate::report::excerpt::FILTER;
 
 /// Programs whose operands are hosts or URLs.

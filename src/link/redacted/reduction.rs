@@ -6,12 +6,12 @@ use std::ops::Range;
 
 use porthole_base::pod_status::PodState;
 use porthole_base::span::{Seen, Span};
+use porthole_read::ingest::prompt::prompted;
 use porthole_redact::literals::Literals;
 use porthole_redact::personal::{client_addresses, personal_fields, private_values};
 use porthole_redact::{MASK, replace_ranges};
 
 use crate::diagnose::read::standing::noise::MIN_ERRORS;
-use crate::ingest::prompt::prompted;
 use crate::link::draft::Place;
 use crate::link::redacted::commands::{Commands, possible_names};
 use crate::link::redacted::needed_names::Values;

@@ -5,14 +5,13 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use porthole_read::parse::log::access::{MAX_SEGMENTS, METHODS, Request, is_id, is_probe_segment};
+use porthole_read::parse::log::line::Body;
+use porthole_read::parse::log::said::{message_of_line, time_of_line};
+use porthole_read::parse::log::shapes::line;
+use porthole_read::parse::log::timing::common_log_time;
+use porthole_read::parse::record::Level;
 use porthole_redact::MASK;
-
-use crate::parse::log::access::{MAX_SEGMENTS, METHODS, Request, is_id, is_probe_segment};
-use crate::parse::log::line::Body;
-use crate::parse::log::said::{message_of_line, time_of_line};
-use crate::parse::log::shapes::line;
-use crate::parse::log::timing::common_log_time;
-use crate::parse::record::Level;
 
 /// Further values share one number, so that memory does not grow with the log.
 const MAX_NUMBERED: usize = 100_000;

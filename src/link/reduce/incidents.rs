@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::{without_generated, without_ordinal};
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::named::Named;
 
-use crate::ingest::link_format::Payload;
-use crate::ingest::link_format::named::Named;
 use crate::link::draft::Draft;
 use crate::link::outgoing::contents::MAX_LINES_IN_LINK;
 use crate::link::reduce::answer::Shared;

@@ -5,15 +5,15 @@ use std::collections::BTreeMap;
 use porthole_base::command_line::CommandLine;
 use porthole_base::scan;
 use porthole_base::span::Span;
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::named::Named;
+use porthole_read::parse::kubectl_command::KubectlCommand;
 
-use crate::ingest::link_format::Payload;
-use crate::ingest::link_format::named::Named;
 use crate::link::draft::{Draft, Place};
 use crate::link::excerpt::is_prompt;
 use crate::link::notes::Notes;
 use crate::link::reduce::fields::Field;
 use crate::link::reduce::{Edit, Lines};
-use crate::parse::kubectl_command::KubectlCommand;
 use crate::report::excerpt::FILTER;
 use crate::report::{BlockReport, Report};
 

@@ -3,6 +3,10 @@
 use std::collections::BTreeMap;
 
 use porthole_base::strings::{is_variant, template_of};
+use porthole_read::parse::log::line::{Body, Line};
+use porthole_read::parse::log::said::{message_of_line, time_of_line};
+use porthole_read::parse::log::shapes;
+use porthole_read::parse::record::Level;
 use porthole_redact::personal::is_request_id;
 use porthole_redact::replace_ranges;
 
@@ -10,10 +14,6 @@ use crate::link::quotes::logs::{split_prefix, times};
 use crate::link::reduce::{Edit, Selection};
 use crate::model::graph::Address;
 use crate::model::log_fact::{LogFact, code_names_of, meaning_of};
-use crate::parse::log::line::{Body, Line};
-use crate::parse::log::said::{message_of_line, time_of_line};
-use crate::parse::log::shapes;
-use crate::parse::record::Level;
 use crate::report::Report;
 
 /// A longer message would take too many searches of the catalogue.

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_read::parse::format::Context;
+
 use crate::model::build::budget::Resource;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::{Builder, footprint, hide};
@@ -9,7 +11,6 @@ use crate::model::event::Event;
 use crate::model::health::is_healthy_by_itself;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_of;
-use crate::parse::format::Context;
 
 /// An older restart does not count as a fault.
 const MAX_RESTART_AGE_SECS: i64 = 3_600;

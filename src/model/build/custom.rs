@@ -5,8 +5,7 @@
 
 use porthole_base::order::Map;
 use porthole_base::span::Seen;
-
-use crate::parse::outline::{Field, find};
+use porthole_read::parse::outline::{Field, find};
 
 /// Adds the fields of such a description under their API paths.
 pub(super) fn read(described: &[Field], fields: &mut Map<String, Seen<String>>) {
@@ -57,9 +56,9 @@ fn name(label: &str) -> String {
 #[cfg(test)]
 mod tests {
     use porthole_base::span::Span;
+    use porthole_read::parse::outline::outline;
 
     use super::*;
-    use crate::parse::outline::outline;
 
     #[test]
     fn fields_get_their_paths_back() {

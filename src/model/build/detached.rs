@@ -2,16 +2,17 @@
 
 use std::rc::Rc;
 
+use porthole_read::parse::correction::CorrectedFields;
+use porthole_read::parse::format::{Context, Typed};
+use porthole_read::parse::kubectl_command::KubectlCommand;
+use porthole_read::parse::unit_report::UnitReport;
+
 use crate::model::build::Builder;
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::Observed;
 use crate::model::build::part::Part;
 use crate::model::build::specs::Specs;
 use crate::model::provenance::Cautions;
-use crate::parse::correction::CorrectedFields;
-use crate::parse::format::{Context, Typed};
-use crate::parse::kubectl_command::KubectlCommand;
-use crate::parse::unit_report::UnitReport;
 
 /// What a builder has read.
 pub struct Detached {

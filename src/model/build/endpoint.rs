@@ -1,10 +1,10 @@
 //! Lines of `kubectl cluster-info` → endpoints.
 
 use porthole_base::span::Seen;
+use porthole_read::parse::cell::url;
+use porthole_read::parse::record::Address;
 
 use crate::model::cluster::Endpoint;
-use crate::parse::cell::url;
-use crate::parse::record::Address;
 
 /// Parses an address; `None` if it is invalid.
 pub(super) fn endpoint_address(address: Address<'_>) -> Option<Seen<Endpoint>> {

@@ -3,15 +3,15 @@
 use porthole_base::kind::Kind;
 use porthole_base::time::{Stamp, parse_age, parse_ago};
 use porthole_base::tree::Value;
+use porthole_read::parse::format::Context;
+use porthole_read::parse::inner_table::InnerRow;
+use porthole_read::parse::outline::find;
+use porthole_read::parse::record::{Described, EventLine, Object, Row};
 
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Part;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
-use crate::parse::format::Context;
-use crate::parse::inner_table::InnerRow;
-use crate::parse::outline::find;
-use crate::parse::record::{Described, EventLine, Object, Row};
 
 /// A row of `kubectl get events`, of any release.
 pub(super) fn event_row(row: Row<'_>, part: &mut Part) -> Event {

@@ -9,6 +9,7 @@ use porthole_base::order::SharedSort;
 use porthole_base::span::{Seen, SourceId, Span};
 use porthole_base::strings::has_random_end;
 use porthole_base::time::Stamp;
+use porthole_read::parse::unit_report::UnitReport;
 
 use crate::model::application;
 use crate::model::build::Builder;
@@ -40,7 +41,6 @@ use crate::model::spec::Spec;
 use crate::model::timing::Timing;
 use crate::model::traffic::Traffic;
 use crate::model::unit::units;
-use crate::parse::unit_report::UnitReport;
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {

@@ -7,8 +7,7 @@ use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Seen;
 use porthole_base::tree::{Sort, Value};
-
-use crate::parse::record::{Object, Places};
+use porthole_read::parse::record::{Object, Places};
 
 /// Maximum number of fields of an object, and again of its status. The largest parts are left out first.
 const MAX_FIELDS: usize = 600;

@@ -11,6 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::order::SharedSort;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Clock;
+use porthole_read::parse::log::access::Request;
+use porthole_read::parse::log::timing::Mark;
+use porthole_read::parse::record::{LogLine, LogOf, LogRead};
 
 use self::burst::Burst;
 use self::group::{Group, Moment};
@@ -25,9 +28,6 @@ use crate::model::object_ref::{ObjectRef, POD};
 use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::{Activity, Directory, Series, Stall};
 use crate::model::traffic::Traffic;
-use crate::parse::log::access::Request;
-use crate::parse::log::timing::Mark;
-use crate::parse::record::{LogLine, LogOf, LogRead};
 
 /// Maximum number of facts in a text; further meanings are dropped.
 const MAX_FACTS: usize = 5_000;

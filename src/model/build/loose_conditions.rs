@@ -3,12 +3,12 @@
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::Seen;
+use porthole_read::parse::outline::{Field, find};
+use porthole_read::parse::record::Described;
 
 use crate::model::build::other::CUSTOM;
 use crate::model::cluster::Other;
 use crate::model::object_ref::{NAME, ObjectRef};
-use crate::parse::outline::{Field, find};
-use crate::parse::record::Described;
 
 /// The object that a part of a description with such conditions belongs to; `None` for a whole object or a built-in kind.
 pub(super) fn object(it: &Described) -> Option<Other> {

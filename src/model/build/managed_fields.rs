@@ -4,10 +4,10 @@ use porthole_base::order::Map;
 use porthole_base::span::Seen;
 use porthole_base::time::Stamp;
 use porthole_base::tree::{Tree, Value};
+use porthole_read::parse::record::Object;
 
 use crate::model::build::part::Part;
 use crate::model::writes::MANAGED_FIELDS;
-use crate::parse::record::Object;
 
 const MAX_MANAGERS: usize = 16;
 const MAX_FIELDS: usize = 32;

@@ -2,6 +2,9 @@
 
 use porthole_base::span::Seen;
 use porthole_base::time::Stamp;
+use porthole_read::parse::inner_table::{InnerRow, InnerTable};
+use porthole_read::parse::outline::{Field, find};
+use porthole_read::parse::record::Described;
 
 use crate::model::build::node_object::{OLD_ROLE_LABEL, ROLE_LABEL, status};
 use crate::model::build::part::Part;
@@ -9,9 +12,6 @@ use crate::model::build::pod_described::{annotations, labels};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Condition;
-use crate::parse::inner_table::{InnerRow, InnerTable};
-use crate::parse::outline::{Field, find};
-use crate::parse::record::Described;
 
 /// Reads the fields of a description.
 pub(super) fn read(node: &mut Node, it: &Described, part: &mut Part) {

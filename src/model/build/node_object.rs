@@ -4,6 +4,7 @@ use porthole_base::order::Map;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
 use porthole_base::tree::Value;
+use porthole_read::parse::record::Object;
 
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::managed_fields;
@@ -11,7 +12,6 @@ use crate::model::build::part::Part;
 use crate::model::build::pod_object::metadata_map;
 use crate::model::node::Node;
 use crate::model::pod::Condition;
-use crate::parse::record::Object;
 
 /// Label prefix from which `kubectl get nodes` derives ROLES. Source: kubectl's printers, `findNodeRoles`.
 pub(super) const ROLE_LABEL: &str = "node-role.kubernetes.io/";

@@ -3,10 +3,10 @@
 use porthole_base::order;
 use porthole_base::span::Seen;
 use porthole_base::time::parse_age;
+use porthole_read::parse::record::{NODE_CONDITIONS, Row};
 
 use crate::model::node::Node;
 use crate::model::pod::Condition;
-use crate::parse::record::{NODE_CONDITIONS, Row};
 
 /// Reads the cells of a row; later rows win.
 pub(super) fn read(node: &mut Node, row: Row<'_>) {

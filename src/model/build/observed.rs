@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use porthole_base::order;
 use porthole_base::span::Seen;
 use porthole_base::span::Span;
+use porthole_read::parse::formats::alerts::Alert;
 
 use crate::model::build::part::Parts;
 use crate::model::change::Change;
@@ -17,7 +18,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::scope::Listing;
-use crate::parse::formats::alerts::Alert;
 
 /// One observation.
 #[derive(Clone, Debug)]

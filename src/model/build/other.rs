@@ -4,6 +4,8 @@ use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::Seen;
 use porthole_base::time::Stamp;
+use porthole_read::parse::outline::{Field, find};
+use porthole_read::parse::record::{Described, Object, Row};
 
 use crate::model::build::custom;
 use crate::model::build::flatten::flatten;
@@ -11,8 +13,6 @@ use crate::model::build::managed_fields;
 use crate::model::build::part::Part;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
-use crate::parse::outline::{Field, find};
-use crate::parse::record::{Described, Object, Row};
 
 mod endpoints;
 

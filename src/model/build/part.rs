@@ -6,6 +6,10 @@ use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, SourceId, Span};
 use porthole_base::time::Stamp;
 use porthole_base::tree::Value;
+use porthole_read::parse::format::Context;
+use porthole_read::parse::kubectl_command::KubectlCommand;
+use porthole_read::parse::objects::of_path::is_of_dump;
+use porthole_read::parse::record::Object;
 
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::uids::Uids;
@@ -13,10 +17,6 @@ use crate::model::details::LastText;
 use crate::model::newer::Versions;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::parse::format::Context;
-use crate::parse::kubectl_command::KubectlCommand;
-use crate::parse::objects::of_path::is_of_dump;
-use crate::parse::record::Object;
 
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about one part")]

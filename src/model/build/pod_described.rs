@@ -4,14 +4,14 @@ use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::Seen;
 use porthole_base::time::Stamp;
+use porthole_read::parse::cell::is_name;
+use porthole_read::parse::outline::{Field, find};
+use porthole_read::parse::record::Described;
 
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Container, GATES_MET, LAST_STARTED, Mount, Pod, SHOWS_EVENTS};
-use crate::parse::cell::is_name;
-use crate::parse::outline::{Field, find};
-use crate::parse::record::Described;
 
 /// Reads the fields of a description.
 pub(super) fn read(pod: &mut Pod, it: &Described, part: &mut Part) {

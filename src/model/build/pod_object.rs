@@ -7,6 +7,7 @@ use porthole_base::order::Map;
 use porthole_base::span::Seen;
 use porthole_base::time::Stamp;
 use porthole_base::tree::{Sort, Value};
+use porthole_read::parse::record::{Object, Places};
 
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::part::Part;
@@ -15,7 +16,6 @@ use crate::model::build::specs;
 use crate::model::details::{Fields, Kept};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{APPLIED_MEMORY_LIMIT, Condition, Container, LAST_STARTED, Mount, Pod};
-use crate::parse::record::{Object, Places};
 
 /// Fields of the specification that have a field of their own in the model.
 const TYPED: &[&str] = &["containers", "initContainers", "ephemeralContainers", "nodeName"];

@@ -2,10 +2,10 @@
 
 use porthole_base::span::Seen;
 use porthole_base::time::parse_age;
+use porthole_read::parse::cell::{is_name, ratio, restarts};
+use porthole_read::parse::record::Row;
 
 use crate::model::pod::{GATES_MET, Pod, Ratio, Restarts};
-use crate::parse::cell::{is_name, ratio, restarts};
-use crate::parse::record::Row;
 
 /// Reads the cells of a row; later rows win.
 pub(super) fn read(pod: &mut Pod, row: Row<'_>) {

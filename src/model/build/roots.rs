@@ -5,13 +5,13 @@ use std::rc::Rc;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_read::parse::format::{Context, Sink};
+use porthole_read::parse::record::Record;
 
 use crate::model::build::budget::Budget;
 use crate::model::build::{Builder, finish};
 use crate::model::cluster::Cluster;
 use crate::model::spec::{Content, Node, Spec};
-use crate::parse::format::{Context, Sink};
-use crate::parse::record::Record;
 
 /// The kinds in which Kustomize also sets the namespace of a reference.
 const WITH_NAMESPACED_REFERENCES: [&str; 5] =

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use porthole_base::kind::Kind;
+use porthole_read::parse::format::Context;
+use porthole_read::parse::record::{Listed, Message, MessageClass};
 
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
 use crate::model::scope::{Listing, Reach, Scope};
-use crate::parse::format::Context;
-use crate::parse::record::{Listed, Message, MessageClass};
 
 /// A printed list. If its namespace is unknown here, its rows may reveal it later.
 pub(super) fn listing_of(listed: Listed<'_>, context: &Context) -> Listing {

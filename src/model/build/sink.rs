@@ -4,6 +4,11 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Clock;
+use porthole_read::parse::format::{Context, Sink};
+use porthole_read::parse::log::access::Request;
+use porthole_read::parse::log::timing::Mark;
+use porthole_read::parse::record::{LogOf, Record};
+use porthole_read::parse::unit_report::UnitReport;
 use porthole_redact as redact;
 
 use crate::model::build::budget::Resource;
@@ -12,11 +17,6 @@ use crate::model::build::part::Part;
 use crate::model::build::{Builder, endpoint, events, id, scope};
 use crate::model::cluster::{Check, KubectlMessage};
 use crate::model::spec::SyntaxError;
-use crate::parse::format::{Context, Sink};
-use crate::parse::log::access::Request;
-use crate::parse::log::timing::Mark;
-use crate::parse::record::{LogOf, Record};
-use crate::parse::unit_report::UnitReport;
 
 impl Sink for Builder {
     fn begin(&mut self, at: Span, context: &Context) {

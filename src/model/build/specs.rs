@@ -12,6 +12,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_read::parse::format::Context;
+use porthole_read::parse::outline::find;
+use porthole_read::parse::record::{Described, Object};
 use porthole_redact::is_named_secret;
 
 pub(super) use self::described::selector as printed_selector;
@@ -23,9 +26,6 @@ use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Pod, PodRevision};
 use crate::model::spec::{Content, Form, ManifestNotes, Node, Spec};
-use crate::parse::format::Context;
-use crate::parse::outline::find;
-use crate::parse::record::{Described, Object};
 
 /// The specs of all clusters in the text.
 #[derive(Clone, Default)]

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use porthole_base::span::{SourceId, Span};
 use porthole_base::time::Stamp;
+use porthole_read::parse::objects::of_path::dump_folder;
 
 use crate::model::build::Builder;
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::PASTE_NAME;
-use crate::parse::objects::of_path::dump_folder;
 
 /// The folder of the texts in a link.
 pub(super) const SHARED: &str = "shared/";

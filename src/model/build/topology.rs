@@ -101,7 +101,7 @@ fn etcd_layout(cluster: &Cluster, nodes: &[String], has_pods: bool) -> (EtcdLayo
     let evidence: Vec<Span> = flags.iter().map(|flag| flag.span).chain(pods).collect();
     let own: BTreeSet<&str> = cluster.nodes.values().filter_map(|node| node.internal_ip.as_ref()).map(|ip| ip.value.as_str()).collect();
     let local = |url: &str| {
-        let host = crate::parse::cell::url(url.trim()).map_or("", |(_, host, _)| host);
+        let host = porthole_read::parse::cell::url(url.trim()).map_or("", |(_, host, _)| host);
         matches!(host, "127.0.0.1" | "localhost" | "::1") || own.contains(host)
     };
     let layout = if has_pods {

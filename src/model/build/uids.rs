@@ -7,10 +7,10 @@ use porthole_base::span::Span;
 use porthole_base::strings::has_random_end;
 use porthole_base::time::Stamp;
 use porthole_base::tree::Value;
+use porthole_read::parse::record::Object;
 
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
-use crate::parse::record::Object;
 
 /// The kubelet can report on a deleted pod for a moment after its successor was created.
 const OVERLAP_SECS: i64 = 60;

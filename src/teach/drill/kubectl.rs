@@ -28,9 +28,9 @@ mod warning;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
+use porthole_read::ingest::link_format::named::Named;
 use porthole_redact as redact;
 
-use crate::ingest::link_format::named::Named;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::scope::Reach;

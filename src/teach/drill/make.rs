@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::without_ordinal;
+use porthole_read::ingest::link_format::named::Named;
+use porthole_read::ingest::prompt::prompted;
+use porthole_read::parse::fence::is_fence;
 use porthole_redact::aliases::HideOptions;
 
-use crate::ingest::link_format::named::Named;
-use crate::ingest::prompt::prompted;
 use crate::link::names::aliases;
 use crate::link::outgoing::Outgoing;
 use crate::link::quotes::Quote;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
-use crate::parse::fence::is_fence;
 use crate::report::Report;
 use crate::session::Session;
 use crate::teach::drill::Drill;

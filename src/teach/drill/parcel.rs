@@ -2,10 +2,10 @@
 //! texts.
 
 use porthole_base::i18n::Phrase;
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::flaw::Flaw;
+use porthole_read::ingest::link_format::wrapped::DRILL;
 
-use crate::ingest::link_format::Payload;
-use crate::ingest::link_format::flaw::Flaw;
-use crate::ingest::link_format::wrapped::DRILL;
 use crate::teach::drill::Drill;
 
 /// Replaces newlines, because each note must fit on one line.

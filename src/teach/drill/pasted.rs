@@ -6,13 +6,13 @@ use std::rc::Rc;
 
 use porthole_base::kind::Kind;
 use porthole_base::span::{SourceId, Span};
+use porthole_read::ingest::link_format::named::Named;
+use porthole_read::ingest::prompt::prompted;
+use porthole_read::ingest::window::Window;
+use porthole_read::parse::format::{Context, Sink};
+use porthole_read::parse::reader::read;
+use porthole_read::parse::record::{Record, Row};
 
-use crate::ingest::link_format::named::Named;
-use crate::ingest::prompt::prompted;
-use crate::ingest::window::Window;
-use crate::parse::format::{Context, Sink};
-use crate::parse::reader::read;
-use crate::parse::record::{Record, Row};
 use crate::teach::drill::answer::Lines;
 
 /// A pasted command and the location of its output.

@@ -3,12 +3,11 @@
 use porthole_base::order::SharedSort;
 use porthole_base::strings::{hash_of, template_of, truncate};
 use porthole_base::time::Stamp;
+use porthole_read::parse::log::level::reports_failure;
+use porthole_read::parse::log::said::time_of_line;
+use porthole_read::parse::log::shapes;
+use porthole_read::parse::record::Level;
 use serde::{Deserialize, Serialize};
-
-use crate::parse::log::level::reports_failure;
-use crate::parse::log::said::time_of_line;
-use crate::parse::log::shapes;
-use crate::parse::record::Level;
 
 const MAX_CHARS: usize = 2_000;
 

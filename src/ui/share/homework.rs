@@ -1,6 +1,7 @@
 //! Marks a payload as homework. A file has no address for its route, so its notes carry the question set.
 
-use crate::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::Payload;
+
 use crate::ui::route::Route;
 use crate::ui::state::view::View;
 

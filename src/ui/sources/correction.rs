@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::time::Stamp;
+use porthole_read::parse::cell::is_name;
+use porthole_read::parse::correction::{CorrectedFields, Correction};
+use porthole_read::parse::kubectl_command::plural;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::parse::cell::is_name;
-use crate::parse::correction::{CorrectedFields, Correction};
-use crate::parse::kubectl_command::plural;
 use crate::report::BlockReport;
 use crate::ui::context::App;
 use crate::ui::sources::correction_strings;

@@ -1,9 +1,9 @@
 //! The card of one source: the detected content of each block, and the unrecognised lines.
 
 use porthole_base::visible::reveal_for_page;
+use porthole_read::parse::format::MatchCertainty;
 use yew::prelude::*;
 
-use crate::parse::format::MatchCertainty;
 use crate::report::{BlockReport, SourceReport};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;

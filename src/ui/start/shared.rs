@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use porthole_read::ingest::link_format::Payload;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
 use crate::export::shared_comparison::second_side;
-use crate::ingest::link_format::Payload;
 use crate::link::contents::NAME;
 use crate::link::cover::Cover;
 use crate::link::incoming::find_shared;

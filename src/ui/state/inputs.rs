@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use porthole_read::parse;
+use porthole_read::parse::correction::Correction;
+
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::notes::Notes;
-use crate::parse;
-use crate::parse::correction::Correction;
 use crate::ui::input::{Input, Origin, TOO_LARGE};
 use crate::ui::lines::Lines;
 use crate::ui::shell::notice_strings;

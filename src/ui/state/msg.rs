@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
+use porthole_read::parse::correction::Correction;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::hit::Tally;
 
@@ -14,7 +15,6 @@ use crate::link::cover::Cover;
 use crate::link::notes::Notes;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::parse::correction::Correction;
 use crate::ui::drill::state::DrillMsg;
 use crate::ui::input::Input;
 use crate::ui::lesson::class_state::ClassMsg;

@@ -4,9 +4,8 @@ use std::cell::RefCell;
 use std::io;
 
 use js_sys::Uint8Array;
+use porthole_read::ingest::origin::Origin;
 use web_sys::{File, FileReaderSync};
-
-use crate::ingest::origin::Origin;
 
 /// Bytes per read. Each read waits for another process of the browser.
 const CHUNK_LEN: usize = 4 << 20;

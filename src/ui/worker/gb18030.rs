@@ -1,8 +1,7 @@
 //! Decodes GB18030 with the browser's `TextDecoder`, so that the page needs no tables of its own.
 
+use porthole_read::ingest::decode::Gb18030;
 use web_sys::{TextDecodeOptions, TextDecoder};
-
-use crate::ingest::decode::Gb18030;
 
 struct BrowserDecoder(Option<TextDecoder>);
 

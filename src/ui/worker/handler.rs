@@ -1,8 +1,8 @@
 //! Answers the page's requests. It needs no browser, so tests can call it directly.
 
+use porthole_read::ingest::origin::Origin;
 use porthole_redact::masks::Masks;
 
-use crate::ingest::origin::Origin;
 use crate::teach::drill::player::Player;
 use crate::teach::lesson::journeys::journey;
 use crate::ui::worker::protocol::{Request, Response, decode, encode};

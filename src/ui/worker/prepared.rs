@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 
 use crate::export::shared_comparison::{shared_sides, with_second_side};
-use crate::ingest::link_format::Payload;
 use crate::link::cover::CoverDraft;
 use crate::link::names::{aliases, aliases_in_order};
 use crate::link::outgoing::Outgoing;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::{HideOptions, Replacement};
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +16,6 @@ use crate::export::markdown::markdown;
 use crate::export::picture::steps::markdown_map;
 use crate::export::shared_comparison::{changes, second_side};
 use crate::export::summary::summary_text;
-use crate::ingest::link_format::Payload;
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::layout;
 use crate::layout::request::LayoutRequest;

@@ -6,6 +6,7 @@ use std::ops::ControlFlow;
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::visible::reveal_for_page;
+use porthole_read::ingest::origin::Origin;
 use porthole_redact::hit::Tally;
 use porthole_redact::masks::Masks;
 
@@ -16,7 +17,6 @@ use crate::explain::find::find;
 use crate::explain::incident::{self as fault, Group};
 use crate::explain::panel::explain;
 use crate::export::json::json;
-use crate::ingest::origin::Origin;
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;

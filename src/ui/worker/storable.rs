@@ -1,6 +1,7 @@
 //! Prepares an input for the browser's storage. All stored text goes through here.
 
-use crate::ingest::bundle::bundle;
+use porthole_read::ingest::bundle::bundle;
+
 use crate::session::Session;
 
 /// The input's text with all secrets masked; for an archive, a bundle of its texts. `None` if it was too large to keep in memory.

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use porthole::ingest::link_format::Payload;
 use porthole::layout::diagram::DiagramRequest;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::link::outgoing::contents::Scope;
@@ -12,6 +11,7 @@ use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
+use porthole_read::ingest::link_format::Payload;
 
 use super::*;
 use crate::support::share::{form, review, worker};

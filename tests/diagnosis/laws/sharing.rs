@@ -1,11 +1,11 @@
 //! Sharing: a link or a saved file gives the same incidents as its text, and the story continues for its recipient.
 
-use crate::support::share;
-use porthole::ingest::link_format::Payload;
 use porthole::link::contents::NAME;
 use porthole::link::outgoing::contents::Scope;
+use porthole_read::ingest::link_format::Payload;
 
 use super::*;
+use crate::support::share;
 
 /// How the recipient's diagnosis differs from the sender's, if it does.
 pub(super) fn difference(text: &str, is_link: bool) -> Option<String> {

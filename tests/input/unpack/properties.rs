@@ -2,11 +2,11 @@
 
 use std::io::{self, Cursor, Read};
 
+use porthole_read::ingest::unpack::Limits;
 use proptest::prelude::*;
 use zip::CompressionMethod::{Deflated, Stored};
 
 use super::support::*;
-use porthole::ingest::unpack::Limits;
 
 /// A few files with short or very long names, and with random or highly compressible contents.
 fn some_files() -> impl Strategy<Value = Vec<(String, Vec<u8>)>> {

@@ -3,11 +3,11 @@
 use std::io::{self, Cursor, Write};
 use std::ops::ControlFlow;
 
+use porthole_read::ingest::origin::Origin;
+use porthole_read::ingest::unpack::{Damage, Limits, Refusal, unpack};
 use zip::CompressionMethod::{Deflated, Stored};
 
 use super::support::*;
-use porthole::ingest::origin::Origin;
-use porthole::ingest::unpack::{Damage, Limits, Refusal, unpack};
 
 #[test]
 fn a_plain_file_is_passed_through() {

@@ -4,11 +4,11 @@ use std::cell::Cell;
 use std::io::{self, Cursor};
 use std::ops::ControlFlow;
 
+use porthole_read::ingest::origin::Origin;
+use porthole_read::ingest::unpack::{Damage, Limits, Refusal, unpack};
 use zip::CompressionMethod::{Deflated, Stored};
 
 use super::support::*;
-use porthole::ingest::origin::Origin;
-use porthole::ingest::unpack::{Damage, Limits, Refusal, unpack};
 
 #[test]
 fn files_before_a_truncation_are_read() {

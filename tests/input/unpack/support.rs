@@ -5,9 +5,9 @@ use std::ops::ControlFlow;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use porthole::ingest::origin::Origin;
-use porthole::ingest::unpack::{Limits, Packed, Refusal, Refused, unpack};
 use porthole_base::i18n::Lang;
+use porthole_read::ingest::origin::Origin;
+use porthole_read::ingest::unpack::{Limits, Packed, Refusal, Refused, unpack};
 use zip::CompressionMethod::Deflated;
 use zip::write::{SimpleFileOptions, StreamWriter};
 /// An unpacked file.

@@ -2,9 +2,9 @@
 
 use std::io::{self, IsTerminal};
 
-use porthole::ingest::link_format::Payload;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_read::ingest::link_format::Payload;
 
 use super::open::{open_payload, shared_payload, starts_drill};
 use super::{Command, EXIT_CODES, EXIT_FOUND, EXIT_NOT_KUBECTL, Operands, Table};

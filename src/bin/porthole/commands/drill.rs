@@ -4,8 +4,6 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, IsTerminal};
 use std::path::PathBuf;
 
-use porthole::ingest::link_format::Payload;
-use porthole::ingest::link_format::flaw::Flaw;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::review::review_text;
 use porthole::teach::drill::Drill;
@@ -14,6 +12,8 @@ use porthole::teach::drill::make::{self, make};
 use porthole::teach::drill::parcel::is_drill;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::{phrase, text};
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::flaw::Flaw;
 
 use super::open::{payload, shared_payload};
 use super::{Command, Operands, Table};

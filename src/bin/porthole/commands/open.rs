@@ -5,9 +5,6 @@ use std::path::{Path, PathBuf};
 
 use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::export::shared_comparison::second_side;
-use porthole::ingest::link_format::Payload;
-use porthole::ingest::link_format::flaw::Flaw;
-use porthole::ingest::link_format::wrapped::{file_of_link, is_parcel};
 use porthole::link::contents::NAME;
 use porthole::link::cover::Cover;
 use porthole::link::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
@@ -17,6 +14,9 @@ use porthole::session::Session;
 use porthole::teach::drill::parcel::is_drill;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::flaw::Flaw;
+use porthole_read::ingest::link_format::wrapped::{file_of_link, is_parcel};
 
 use super::diagnose::DIAGNOSE;
 use super::diff::print_comparison;

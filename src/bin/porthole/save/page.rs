@@ -6,10 +6,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{env, fs, thread};
 
-use porthole::ingest::link_format::Payload;
-use porthole::ingest::link_format::saved_page::PAGE_SLOT;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_read::ingest::link_format::Payload;
+use porthole_read::ingest::link_format::saved_page::PAGE_SLOT;
 
 use crate::environment::variable;
 

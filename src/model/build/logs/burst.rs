@@ -3,8 +3,7 @@
 use porthole_base::span::{Seen, Span};
 use porthole_base::strings::{hash_of, same_but_for_digits};
 use porthole_base::time::Clock;
-
-use crate::parse::record::{Level, LogLine};
+use porthole_read::parse::record::{Level, LogLine};
 
 /// More lines are a log of nothing but errors.
 const MAX_LINES: u32 = 6;

@@ -3,12 +3,12 @@
 use porthole_base::failure::{Strength, has_phrase};
 use porthole_base::strings::is_variant;
 use porthole_base::time::Clock;
+use porthole_read::parse::record::{Level, LogLine};
 
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Series;
 use crate::model::traffic::TREND;
-use crate::parse::record::{Level, LogLine};
 
 /// Beyond this, the template that has been absent for longest is dropped.
 const MAX_TEMPLATES: usize = 12;

@@ -3,8 +3,7 @@
 
 use porthole_base::order::Map;
 use porthole_base::span::Seen;
-
-use crate::parse::outline::{Field, find};
+use porthole_read::parse::outline::{Field, find};
 
 /// The label with which a slice names its Service.
 const OWNER: &str = "kubernetes.io/service-name";

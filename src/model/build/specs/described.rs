@@ -15,13 +15,13 @@ mod tests;
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::MASK;
+use porthole_read::parse::outline::{Field, find};
+use porthole_read::parse::record::Described;
 
-pub(in crate::model::build) use self::labels::{pairs, selector};
+use self::labels::{pairs, selector};
 use self::nodes::{copied, group, known, list, map, text};
 pub(super) use self::pod::template;
 use crate::model::spec::Node;
-use crate::parse::outline::{Field, find};
-use crate::parse::record::Described;
 
 /// The fields of a described object; `None` if the description shows none.
 pub(super) fn root(kind: &Kind, it: &Described) -> Option<Node> {

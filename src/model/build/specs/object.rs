@@ -3,11 +3,11 @@
 use porthole_base::kind::Kind;
 use porthole_base::strings::truncate;
 use porthole_base::tree::{Sort, Value};
+use porthole_read::parse::record::{Object, Places};
 
 use crate::model::graph::Address;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Form, Node, Spec};
-use crate::parse::record::{Object, Places};
 
 /// Maximum number of values in one object. The rest is left out, and the spec is partial.
 const MAX_NODES: usize = 20_000;

@@ -2,13 +2,13 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_read::parse::outline::Field;
 
 use crate::model::build::specs::described::nodes::{group, map};
 use crate::model::build::specs::described::{self, pairs, selector};
 use crate::model::cluster::Other;
 use crate::model::fields::printed_names;
 use crate::model::spec::{Form, Node, Spec};
-use crate::parse::outline::Field;
 
 /// The fields whose column can be read like their line in a description.
 const PATHS: [&str; 16] = [

@@ -3,6 +3,10 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::pod_status::PodState;
+use porthole_read::parse::cell::is_name;
+use porthole_read::parse::describe::keys::{CONTAINER, STATE};
+use porthole_read::parse::outline::{Field, find};
+use porthole_read::parse::record::Described;
 
 use crate::model::build::events::{failed_creator, scheduled_pod};
 use crate::model::cluster::Cluster;
@@ -12,10 +16,6 @@ use crate::model::object_ref::{CONTAINER_NAME, NAME, ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::pod_in::pod_in;
 use crate::model::recognise::base_name;
-use crate::parse::cell::is_name;
-use crate::parse::describe::keys::{CONTAINER, STATE};
-use crate::parse::outline::{Field, find};
-use crate::parse::record::Described;
 
 /// Completes a fragment of a pod's description and gives it the placeholder's name; `None` if nothing has to be done.
 pub(in crate::model::build) fn without_name(it: &Described) -> Option<Described> {

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use porthole_read::parse::outline::find;
+use porthole_read::parse::record::Described;
+
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::node::Node;
 use crate::model::object_ref::{NODE, ObjectRef};
-use crate::parse::outline::find;
-use crate::parse::record::Described;
 
 /// Whether a fragment of a description is about a node without naming it.
 pub(in crate::model::build) fn describes_nameless_node(it: &Described) -> bool {

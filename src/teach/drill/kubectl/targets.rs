@@ -1,8 +1,7 @@
 //! The objects that a command names: `pods`, `po,svc web`, `pod/web deploy/web`.
 
 use porthole_base::kind::Kind;
-
-use crate::parse::table::kinds::printed;
+use porthole_read::parse::table::kinds::printed;
 
 /// A kind, or one object of it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! A container in the description of a pod or of a template.
 
 use porthole_base::span::Span;
+use porthole_read::parse::outline::Field;
 
 use crate::model::build::specs::described::nodes::{below, copied, group, known, lines, map, scalar, series, text};
 use crate::model::spec::Node;
-use crate::parse::outline::Field;
 
 pub(super) fn container(field: &Field) -> Node {
     let inner = field.children.as_slice();

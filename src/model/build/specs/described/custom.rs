@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_read::parse::outline::{Field, find};
 
 use crate::model::build::specs::described::nodes::{group, list, map, scalar, text};
 use crate::model::spec::{Content, Node};
-use crate::parse::outline::{Field, find};
 
 const MAX_DEPTH: usize = 16;
 

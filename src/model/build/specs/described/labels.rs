@@ -1,11 +1,11 @@
 //! Labels, annotations and selectors as kubectl prints them.
 
 use porthole_base::span::Span;
+use porthole_read::parse::describe::reading::indent;
+use porthole_read::parse::outline::Field;
 
 use crate::model::build::specs::described::nodes::{group, map, series, text, words};
 use crate::model::spec::{Content, Node};
-use crate::parse::describe::reading::indent;
-use crate::parse::outline::Field;
 
 /// `app=web,tier=front`, or one pair on each line.
 pub(crate) fn pairs(key: &str, field: &Field) -> Option<Node> {

@@ -1,11 +1,11 @@
 //! Described Services and Ingresses.
 
 use porthole_base::span::Span;
+use porthole_read::parse::outline::Field;
 
 use crate::model::build::specs::described::labels::pairs;
 use crate::model::build::specs::described::nodes::{below, copied, group, known, lines, map, scalar, series, text, words};
 use crate::model::spec::Node;
-use crate::parse::outline::Field;
 
 pub(super) fn service(fields: &[Field]) -> Option<Node> {
     let ports = fields.chunk_by(|_, next| next.key != "Port").map(port);

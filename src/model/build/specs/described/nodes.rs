@@ -2,9 +2,9 @@
 
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_read::parse::outline::{Field, find};
 
 use crate::model::spec::{Content, Node};
-use crate::parse::outline::{Field, find};
 
 /// Longer values, such as scripts, are cut.
 const MAX_CHARS: usize = 4_000;

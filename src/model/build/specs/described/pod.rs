@@ -1,13 +1,13 @@
 //! Described pods, and the controllers that have a template for them.
 
 use porthole_base::kind::Kind;
+use porthole_read::parse::outline::Field;
 
 use crate::model::build::specs::described::container::container;
 use crate::model::build::specs::described::labels::{pairs, selector};
 use crate::model::build::specs::described::metadata;
 use crate::model::build::specs::described::nodes::{below, copied, copied_scalar, group, known, map, scalar, series, text};
 use crate::model::spec::Node;
-use crate::parse::outline::Field;
 
 /// The `spec` of a pod or of a template.
 pub(super) fn spec(fields: &[Field]) -> Option<Node> {

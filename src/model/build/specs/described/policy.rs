@@ -1,9 +1,10 @@
 //! A described `NetworkPolicy`.
 
+use porthole_read::parse::outline::{Field, find};
+
 use crate::model::build::specs::described::labels::selector;
 use crate::model::build::specs::described::nodes::{below, copied, group, known, map, scalar, series, text, words};
 use crate::model::spec::Node;
-use crate::parse::outline::{Field, find};
 
 pub(super) fn spec(fields: &[Field]) -> Option<Node> {
     let inner = below(fields, "Spec");

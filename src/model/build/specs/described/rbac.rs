@@ -1,8 +1,9 @@
 //! Described roles and their bindings.
 
+use porthole_read::parse::outline::Field;
+
 use crate::model::build::specs::described::nodes::{below, copied, group, lines, list, series, text, words};
 use crate::model::spec::Node;
-use crate::parse::outline::Field;
 
 pub(super) fn rules(fields: &[Field]) -> Option<Node> {
     series("rules", lines(below(fields, "PolicyRule")).into_iter().map(rule))

@@ -1,9 +1,10 @@
 //! Described kinds with a few flat settings: claims, volumes, autoscalers, budgets and quotas.
 
+use porthole_read::parse::outline::{Field, find};
+
 use crate::model::build::specs::described::labels::selector;
 use crate::model::build::specs::described::nodes::{below, copied, copied_scalar, group, known, map, scalar, series, text, words};
 use crate::model::spec::Node;
-use crate::parse::outline::{Field, find};
 
 /// The capacity of a claim is that of its volume, not what it requests, so it is left out.
 pub(super) fn claim(fields: &[Field]) -> Option<Node> {

@@ -2,11 +2,11 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_read::parse::outline::outline;
+use porthole_read::parse::record::Described;
 
 use crate::model::build::specs::described::root;
 use crate::model::spec::{Node, Selector};
-use crate::parse::outline::outline;
-use crate::parse::record::Described;
 
 fn read(kind: &str, printed: &str) -> Node {
     let lines = printed.lines().zip(1..).map(|(text, line)| (text, Span { line, last: line, ..Span::default() }));

@@ -110,9 +110,9 @@ pub struct Row<'a> {
     /// The headers.
     pub columns: &'a [Column],
     /// The text of the row, with wrapped lines joined.
-    pub(crate) text: &'a str,
+    pub text: &'a str,
     /// The byte range of each cell in `text`, in column order.
-    pub(crate) cells: &'a [Cell],
+    pub cells: &'a [Cell],
     /// The line or lines.
     pub span: Span,
 }

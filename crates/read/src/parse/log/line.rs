@@ -25,7 +25,7 @@ pub struct Line<'a> {
     /// The time, as written.
     pub time: &'a str,
     /// The text after the time, which may hold the zone.
-    pub(crate) after_time: &'a str,
+    pub after_time: &'a str,
     /// The host in a syslog line.
     pub host: &'a str,
     /// The program in a syslog line.

@@ -147,7 +147,7 @@ impl Part {
 }
 
 /// One kind of output. Stateless.
-pub(crate) trait Format: Sync {
+pub trait Format: Sync {
     /// Whether this format begins at the first line ahead.
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool;
 
@@ -156,7 +156,7 @@ pub(crate) trait Format: Sync {
 }
 
 /// How a format reads.
-pub(crate) enum Opened {
+pub enum Opened {
     /// Line by line.
     Lines(Box<dyn Reading>),
     /// From the raw text, without splitting it into lines.
@@ -164,7 +164,7 @@ pub(crate) enum Opened {
 }
 
 /// A part that is being read line by line.
-pub(crate) trait Reading {
+pub trait Reading {
     /// Takes lines from the front and returns how many. The first time it takes at least one; 0 means that the part is complete.
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize;
 
@@ -178,7 +178,7 @@ pub(crate) trait Reading {
 }
 
 /// A part that is not split into lines, which may be megabytes long.
-pub(crate) trait TextReading {
+pub trait TextReading {
     /// Reads to the end of the part and releases the text.
     fn read(self: Box<Self>, window: &mut Window<'_>, sink: &mut dyn Sink) -> Part;
 }

@@ -31,7 +31,7 @@ pub struct KubectlCommand {
     /// The container of `-c`.
     pub container: Option<String>,
     /// `--no-headers`.
-    pub(crate) no_headers: bool,
+    pub no_headers: bool,
     /// `-o jsonpath=…` and the like, which print values, not objects.
     pub values: bool,
     /// The context, kubeconfig or server in the command.
@@ -39,7 +39,7 @@ pub struct KubectlCommand {
     /// The flags that select cluster and user, with their values as typed: see `ACCESS`.
     pub access: Vec<(String, String)>,
     /// The program, if it is known to print something other than kubectl output.
-    pub(crate) foreign: Option<String>,
+    pub foreign: Option<String>,
 }
 
 /// The plural name of a resource, from any of its names: `po`, `pod`, `deployment.apps`.

@@ -185,7 +185,7 @@ impl TextReading for JsonText {
 }
 
 /// Maps places to spans in raw text that begins at the given span.
-pub struct Straight(pub(crate) Span);
+pub struct Straight(pub Span);
 
 impl Places for Straight {
     fn span(&self, place: Place) -> Span {
