@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use porthole_codegen::code::Result;
 use porthole_codegen::files::{read, read_folder, read_tree, write};
-use porthole_codegen::{articles, components, flags, glossary, lesson, purposes, texts};
+use porthole_codegen::{articles, flags, glossary, lesson, purposes, texts};
 
 #[path = "src/diagnose/cause.rs"]
 mod cause;
@@ -17,9 +17,6 @@ fn main() -> ExitCode {
 }
 
 fn generate() -> Result<()> {
-    let (products, records) = components::compile(&read_folder("src/model/components")?)?;
-    write("products.rs", products)?;
-    write("records.rs", records)?;
     let mut files = read_tree(Path::new("src/diagnose"))?;
     files.retain(|file| !file.path.starts_with("src/diagnose/causes"));
     write("causes.bin", causes::compile(&read_folder("src/diagnose/causes")?, &files)?)?;

@@ -1,4 +1,4 @@
-//! [`Cluster`](crate::model::cluster::Cluster) → findings → incidents. This module neither parses text nor draws.
+//! [`Cluster`](porthole_model::cluster::Cluster) → findings → incidents. This module neither parses text nor draws.
 //!
 //! ```text
 //! read ─▶ collect ─▶ merge ─▶ join ─▶ gate ─▶ rank ─▶ judge ─▶ advise ─▶ render
@@ -14,6 +14,9 @@
 
 use std::rc::Rc;
 
+use porthole_model::cluster::Cluster;
+use porthole_model::query::replicas::Replicas;
+
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::judge::all_clear::Doubted;
 use crate::diagnose::read::Input;
@@ -23,8 +26,6 @@ use crate::diagnose::recovery::review::Reviewed;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::diagnose::trace::Trace;
-use crate::model::cluster::Cluster;
-use crate::model::query::replicas::Replicas;
 
 pub mod advise;
 pub mod candidate;

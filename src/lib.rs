@@ -47,9 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod model; // builds the cluster from records and answers queries about it
-
-#[doc(hidden)]
 pub mod diagnose; // runs the rules and joins their findings into incidents
 
 #[doc(hidden)]
@@ -105,8 +102,6 @@ pub use crate::export::line::{Line, Quote};
 #[doc(inline)]
 pub use crate::export::markdown::markdown;
 #[doc(inline)]
-pub use crate::model::object_ref::ObjectRef;
-#[doc(inline)]
 pub use crate::report::Report;
 #[doc(inline)]
 pub use crate::session::Session;
@@ -116,3 +111,5 @@ pub use porthole_base::i18n::{Lang, Phrase};
 pub use porthole_base::kind::Kind;
 #[doc(inline)]
 pub use porthole_base::span::Span;
+#[doc(inline)]
+pub use porthole_model::object_ref::ObjectRef;

@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 use std::io::Read;
 
-use porthole::model::build::Builder;
-use porthole::model::cluster::Cluster;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::build::Builder;
+use porthole_model::cluster::Cluster;
 use porthole_read::ingest::window::Window;
 use porthole_read::parse::format::{Context, Sink};
 use porthole_read::parse::reader::read;

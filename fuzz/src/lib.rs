@@ -3,9 +3,9 @@
 use std::io::Read;
 
 use porthole::diagnose::diagnose;
-use porthole::model::build::Builder;
 use porthole::session::Session;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::build::Builder;
 use porthole_read::ingest::sources::Source;
 use porthole_read::ingest::window::Window;
 use porthole_read::parse::format::{Context, Sink};

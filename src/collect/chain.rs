@@ -5,6 +5,12 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::Relation;
+use porthole_model::graph::operators::{is_reference, producer_kinds, step_kinds};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::statement::statements_about;
+use porthole_model::status::{SWITCHES, WANTED};
 use serde_json::Value;
 
 use crate::collect::follow_up::is_within;
@@ -12,12 +18,6 @@ use crate::collect::query::{Detail, Namespaces, Query, Subject};
 use crate::collect::resources::{Resource, is_name};
 use crate::diagnose::families::relatives::{not_found_in, unseen_dependencies, unseen_owner};
 use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::model::cluster::Cluster;
-use crate::model::graph::Relation;
-use crate::model::graph::operators::{is_reference, producer_kinds, step_kinds};
-use crate::model::object_ref::ObjectRef;
-use crate::model::statement::statements_about;
-use crate::model::status::{SWITCHES, WANTED};
 
 const METADATA: [&str; 8] =
     ["name", "namespace", "uid", "generation", "creationTimestamp", "deletionTimestamp", "labels", "ownerReferences"];

@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 
 use porthole_base::order::SharedSort;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::{Placement, Role};
+use porthole_model::failed_read::LOG_NOT_RETRIEVED;
+use porthole_model::graph::RouteNames;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::{Container, Pod};
 
 use crate::collect::query::{Containers, Detail, Query, Run, Subject, Target};
 use crate::collect::resources::is_name;
 use crate::diagnose::read::standing::calls::add_callees;
 use crate::diagnose::read::standing::requests::{outages, serving};
 use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::model::cluster::Cluster;
-use crate::model::component::{Placement, Role};
-use crate::model::failed_read::LOG_NOT_RETRIEVED;
-use crate::model::graph::RouteNames;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Container, Pod};
 
 /// The most workloads whose logs are read without an incident that asks for them.
 pub const MAX_SAMPLED_WORKLOADS: usize = 60;

@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 
 use porthole_base::order::SharedSort;
+use porthole_model::status::{END_TIMES, SWITCHES};
 use serde_json::Value;
 
 use crate::collect::chain::{is_copy, reduce};
 use crate::collect::query::{Detail, Namespaces, Query, Subject};
 use crate::collect::resources::Resource;
-use crate::model::status::{END_TIMES, SWITCHES};
 
 /// The most kinds that are listed.
 const MAX_KINDS: usize = 100;

@@ -1,7 +1,8 @@
 //! The kubectl commands that a collection can run. All of them only read.
 
+use porthole_model::provenance::{COLLECTOR_LIST_OPTIONS, COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
+
 use crate::collect::resources::{Resource, SHOW_MANAGED_FIELDS};
-use crate::model::provenance::{COLLECTOR_LIST_OPTIONS, COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 /// Lines that are fetched from the end of a log.
 pub(super) const LOG_LINES: usize = 200;

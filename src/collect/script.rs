@@ -4,11 +4,12 @@
 //! logs of pods that are not ready, and the recent log of one ready pod of each workload. They leave no function or variable behind, and
 //! avoid names such as `k`, which are common aliases.
 
+use porthole_model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
+
 use crate::collect::kuberc::{NO_LABELS, ONE_NAMESPACE, RAW};
 use crate::collect::logs::MAX_SAMPLED_WORKLOADS;
 use crate::collect::query::{LOG_LINES, READYZ};
 use crate::collect::resources::{BUILT_IN, CUSTOM, GATEWAY_ROUTES, POLICIES, SHOW_MANAGED_FIELDS, WITH_EDIT_TIMES};
-use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 /// The file that the scripts write.
 pub(crate) const FILE: &str = "porthole.txt";

@@ -3,11 +3,11 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::result::finding::{Evidence, Severity};
-use crate::model::object_ref::ObjectRef;
 
 /// The differences between two texts about one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

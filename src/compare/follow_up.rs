@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 
 use porthole_base::phrase;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::cluster::Cluster;
+use porthole_model::failed_read::FailedRead;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::command::read_back::is_read;
 use crate::diagnose::recovery::follow_up::{
@@ -12,9 +15,6 @@ use crate::diagnose::recovery::follow_up::{
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Evidence;
-use crate::model::cluster::Cluster;
-use crate::model::failed_read::FailedRead;
-use crate::model::object_ref::ObjectRef;
 use crate::report::outputs::Outputs;
 use crate::report::{ANSWER, Report, SourceReport};
 

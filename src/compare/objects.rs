@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Seen;
+use porthole_model::change::Change;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::workload::replica_set;
 
 use crate::compare::changed::{changed, field, images, lines};
 use crate::compare::comparison::Chapter;
@@ -12,9 +15,6 @@ use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
 use crate::compare::side::{AnyObject, FamilyKey, Side};
 use crate::compare::words;
 use crate::diagnose::result::finding::{Evidence, Severity};
-use crate::model::change::Change;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::workload::replica_set;
 
 /// Objects of one family that only one text has.
 #[derive(Default)]

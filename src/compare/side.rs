@@ -6,17 +6,17 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::identity::WorkloadId;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods as queries;
+use porthole_model::scope::{Listing, Reach};
 
 use crate::compare::kin::Judged;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Evidence;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::identity::WorkloadId;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods as queries;
-use crate::model::scope::{Listing, Reach};
 use crate::report::{BlockReport, SourceReport};
 
 /// Kind, namespace and name of an object.

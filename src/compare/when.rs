@@ -1,8 +1,9 @@
 //! Which of two texts is the older one.
 
+use porthole_model::cluster::Cluster;
+use porthole_model::newer::{Dates, Signs, known};
+
 use crate::compare::comparison::KnownBy;
-use crate::model::cluster::Cluster;
-use crate::model::newer::{Dates, Signs, known};
 
 /// Whether the second text is the older, and how that is known.
 pub(super) fn is_second_older(first: &Cluster, second: &Cluster) -> (bool, KnownBy) {

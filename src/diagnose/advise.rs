@@ -24,6 +24,8 @@ use std::cell::LazyCell;
 use porthole_base::kind::Kind;
 use porthole_base::strings::truncate;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::comparison::{Comparer, is_suspect};
+use porthole_model::query::pods::pod_status;
 
 pub(super) use self::steps::{ask_speaker, find_name};
 use crate::diagnose::advise::failing_path::FailingPath;
@@ -37,8 +39,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::read::speaker::container_of;
 use crate::diagnose::texts::advise as texts;
-use crate::model::comparison::{Comparer, is_suspect};
-use crate::model::query::pods::pod_status;
 
 /// Maximum length of a probe's response in a title.
 const MAX_ANSWER_CHARS: usize = 120;

@@ -7,6 +7,9 @@ pub(crate) mod phase;
 
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::schema::{Site, Tag};
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::whole_of;
+use porthole_model::object_ref::ObjectRef;
 
 pub(crate) use self::draft::Draft;
 use crate::diagnose::candidate::depth::Depth;
@@ -16,9 +19,6 @@ use crate::diagnose::definition::Rule;
 use crate::diagnose::read::{Input, Message};
 use crate::diagnose::result::finding::{Confidence, Proof, Severity};
 use crate::diagnose::wording::Wording;
-use crate::model::cluster::Cluster;
-use crate::model::identity::whole_of;
-use crate::model::object_ref::ObjectRef;
 
 #[derive(Clone)]
 pub(crate) struct Candidate {

@@ -5,12 +5,13 @@ pub(super) mod intentions;
 mod last_error;
 mod self_reported;
 
+use porthole_model::health::Health;
+
 use crate::diagnose::RULES;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Input, Message};
 use crate::diagnose::trace::{Decision, Trace};
-use crate::model::health::Health;
 
 /// The candidates of all rules, then one for each open message that has a meaning.
 pub(super) fn collect(input: &Input<'_>, trace: &mut Trace) -> Vec<Candidate> {

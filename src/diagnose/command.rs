@@ -22,6 +22,8 @@ use std::fmt;
 use porthole_base::command_line::CommandLine;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::argument::FilePath;
@@ -30,8 +32,6 @@ pub(crate) use self::call::{Call, Program};
 pub use self::request::Request;
 use crate::diagnose::result::finding::{Place, Step};
 use crate::diagnose::wording::{Worded, Wording};
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
 
 /// A [`Command`] from a template like that of `format!`: `command!("kubectl logs{of} {name}", of, name = pod.id.name)`. The template is
 /// literal words, and each slot takes an [`Argument`]. A slot must not be inside quotes.
@@ -226,8 +226,9 @@ impl Step {
 
 #[cfg(test)]
 mod tests {
+    use porthole_model::object_ref::ObjectRef;
+
     use super::{Command, FilePath, Program};
-    use crate::model::object_ref::ObjectRef;
 
     #[test]
     fn a_line_is_rendered_as_it_was_read() {

@@ -6,6 +6,9 @@ mod need;
 
 use std::cmp::Reverse;
 
+use porthole_model::health::Health;
+use porthole_model::identity::runs_pods;
+
 use self::need::Needs;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::join::Cascade;
@@ -13,8 +16,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::texts::gate as texts;
-use crate::model::health::Health;
-use crate::model::identity::runs_pods;
 
 /// How the namespaces or pods of Sonobuoy, must-gather and the support bundles begin.
 const COLLECTORS: [&str; 5] = ["sonobuoy", "heptio-sonobuoy", "openshift-must-gather", "supportbundle-", "longhorn-support-bundle"];

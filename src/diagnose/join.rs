@@ -19,6 +19,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::order::equal_range;
+use porthole_model::health::Health;
+use porthole_model::identity::Basis;
 
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::join::faults::Faults;
@@ -26,8 +28,6 @@ use crate::diagnose::join::node_groups::NodeGroup;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
 use crate::diagnose::texts::join as texts;
-use crate::model::health::Health;
-use crate::model::identity::Basis;
 
 /// How many other causes of one effect are considered, the strongest first. Each is compared with all objects of the effect.
 const MAX_RIVALS: usize = 128;

@@ -4,6 +4,10 @@ pub(crate) use porthole_base::kind::Kind;
 pub(crate) use porthole_base::order::SharedSort;
 pub(crate) use porthole_base::pod_status::PodState;
 pub(crate) use porthole_catalogue::schema::{Site, Tag};
+pub(crate) use porthole_model::cluster::{Cluster, Other};
+pub(crate) use porthole_model::object_ref::ObjectRef;
+pub(crate) use porthole_model::pod::Pod;
+pub(crate) use porthole_model::spec::{Form, Spec};
 
 pub(crate) use crate::diagnose::candidate::depth::Depth;
 pub(crate) use crate::diagnose::candidate::hazard::LastResort;
@@ -16,7 +20,3 @@ pub(crate) use crate::diagnose::read::Input;
 pub(crate) use crate::diagnose::result::edit::Edit;
 pub(crate) use crate::diagnose::result::finding::{Confidence, Proof, Severity};
 pub(crate) use crate::diagnose::wording::{Worded, Wording, say};
-pub(crate) use crate::model::cluster::{Cluster, Other};
-pub(crate) use crate::model::object_ref::ObjectRef;
-pub(crate) use crate::model::pod::Pod;
-pub(crate) use crate::model::spec::{Form, Spec};

@@ -6,18 +6,18 @@ mod usage;
 use std::cmp::Reverse;
 
 use porthole_base::order::Set;
+use porthole_model::component::Role;
+use porthole_model::graph::Relation;
+use porthole_model::health::Health;
+use porthole_model::node::Node;
+use porthole_model::query::replicas::Replicas;
+use porthole_model::topology::Presence;
 
 use crate::diagnose::families::leftovers;
 use crate::diagnose::join::Cascade;
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::usage::Usage;
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
-use crate::model::component::Role;
-use crate::model::graph::Relation;
-use crate::model::health::Health;
-use crate::model::node::Node;
-use crate::model::query::replicas::Replicas;
-use crate::model::topology::Presence;
 
 /// Losing one node of this many costs little, if every workload still has a ready pod.
 const MANY_NODES: usize = 10;

@@ -9,8 +9,7 @@ use porthole_base::i18n::{Phrase, Text};
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
 use porthole_base::{phrase, text};
-
-use crate::model::cluster::Cluster;
+use porthole_model::cluster::Cluster;
 
 /// Whether one workload can connect to another.
 #[derive(Clone, Debug, PartialEq, Eq)]

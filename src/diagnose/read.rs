@@ -19,6 +19,14 @@ use porthole_catalogue::Circumstances;
 use porthole_catalogue::chain::{self, Chain};
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::{Speaker, Tag};
+use porthole_model::cluster::Cluster;
+use porthole_model::event::Event;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::provenance::Origin;
+use porthole_model::rollout::Rollouts;
+use porthole_model::statement::{Carrier, Statement, statements};
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::providers::UsualProviders;
@@ -28,14 +36,6 @@ use crate::diagnose::read::standing::noise::Noise;
 use crate::diagnose::read::standing::ready::Sign;
 use crate::diagnose::read::standing::requests::{Outage, outages_without};
 use crate::diagnose::read::standing::{Resolution, Standing, Timeline};
-use crate::model::cluster::Cluster;
-use crate::model::event::Event;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::provenance::Origin;
-use crate::model::rollout::Rollouts;
-use crate::model::statement::{Carrier, Statement, statements};
 
 /// Cells of one table row are at most this many bytes apart.
 const ROW_BYTES: u32 = 400;

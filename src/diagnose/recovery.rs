@@ -23,14 +23,14 @@ use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::provenance::EarlierState;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::views::moments::KeyMoment;
-use crate::model::object_ref::ObjectRef;
-use crate::model::provenance::EarlierState;
 
 /// The id of the notes about incidents that are no longer open.
 pub(crate) const NOTE_ID: &str = "fault-over";

@@ -24,6 +24,7 @@ mod title;
 mod words;
 
 use porthole_base::i18n::Phrase;
+use porthole_model::query::replicas::Replicas;
 
 use crate::diagnose::RULES;
 use crate::diagnose::advise::change::describe_rollout;
@@ -42,7 +43,6 @@ use crate::diagnose::result::dismissal::{Dismissal, Dismissed};
 use crate::diagnose::result::finding::Evidence;
 use crate::diagnose::result::finding::{Confidence, Finding};
 use crate::diagnose::trace::Trace;
-use crate::model::query::replicas::Replicas;
 
 /// The results of all earlier stages.
 pub(super) struct Reasoned<'a> {

@@ -1,8 +1,9 @@
 //! The decisions of the stages, which `--verbose` prints.
 
+use porthole_model::object_ref::ObjectRef;
+
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::read::standing::Resolution;
-use crate::model::object_ref::ObjectRef;
 
 /// Why a candidate did not become a finding of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,11 +9,11 @@ use std::borrow::Cow;
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_catalogue::entry::{Entry, EntryText, slots};
+use porthole_model::graph::Port;
+use porthole_model::object_ref::{NAME, NODE, POD};
 
 use crate::diagnose::command::Command;
 use crate::diagnose::texts::GUESSES;
-use crate::model::graph::Port;
-use crate::model::object_ref::{NAME, NODE, POD};
 
 /// A text of the YAML file that the calling module imports as `texts`, with a value for each slot: `say!(title, name, n = pods.len())`.
 macro_rules! say {

@@ -1,10 +1,10 @@
 //! Looks up articles by id, name or product. Each is a YAML file in the folder `articles`, checked and embedded by `build.rs`.
 
 use porthole_base::kind::Kind;
+use porthole_model::component::Role;
+use porthole_model::products::product;
 
 use crate::explain::article::Article;
-use crate::model::component::Role;
-use crate::model::products::product;
 
 // `ARTICLES`, and `OTHER_NAMES` with the synonyms for each id.
 include!(concat!(env!("OUT_DIR"), "/articles.rs"));
@@ -87,9 +87,10 @@ fn of_role(role: Role) -> &'static str {
 mod tests {
     use std::collections::BTreeSet;
 
+    use porthole_model::products;
+
     use super::*;
     use crate::explain::prose;
-    use crate::model::products;
 
     #[test]
     fn ids_are_unique_and_kebab_case() {

@@ -2,8 +2,7 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
-
-use crate::model::records::{Record, record};
+use porthole_model::records::{Record, record};
 
 const IF_IT_STOPS: Text = text!("If it stops", "如果它停止");
 const TALKS_TO: Text = text!("It talks to", "它访问");
@@ -46,8 +45,9 @@ pub fn facts(record: &Record) -> Vec<(Text, Phrase)> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_model::records::records;
+
     use super::*;
-    use crate::model::records::records;
 
     #[test]
     fn every_record_is_complete_and_its_check_only_reads() {

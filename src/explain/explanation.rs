@@ -2,12 +2,12 @@
 #![expect(clippy::ref_option_ref, reason = "serde passes `article` by reference")]
 
 use porthole_base::i18n::Phrase;
+use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::finding::{Evidence, Step};
 use crate::explain::article::Article;
 use crate::explain::inspection::Inspection;
-use crate::model::part::PartId;
 
 /// The content of the details panel for one part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use porthole_base::strings::contains_word;
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::topology::Presence;
 
-use crate::model::cluster::{Cluster, Other};
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::topology::Presence;
 use crate::report::Report;
 
 /// The objects that match every word of a query, in order.

@@ -2,10 +2,9 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
-
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// What the text shows of a part, field by field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,13 +5,12 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::span::{Seen, Span};
 use porthole_base::text;
+use porthole_model::cluster::{Cluster, Inference};
+use porthole_model::component::{Certainty, Role};
+use porthole_model::hosting::hosting;
+use porthole_model::products;
+use porthole_model::records::drawn_role;
 use serde::{Deserialize, Serialize};
-
-use crate::model::cluster::{Cluster, Inference};
-use crate::model::component::{Certainty, Role};
-use crate::model::hosting::hosting;
-use crate::model::products;
-use crate::model::records::drawn_role;
 
 /// One fact.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -22,10 +22,10 @@ mod tone;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_model::part::PartId;
 
 use crate::explain::explanation::Explanation;
 use crate::explain::panel::draft::Draft;
-use crate::model::part::PartId;
 use crate::report::Report;
 use crate::report::excerpt::is_excerpt;
 

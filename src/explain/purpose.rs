@@ -4,11 +4,11 @@ use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::sentences::sentences;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::{PartId, Section};
+use porthole_model::records::{custom_kinds, record};
 
 use crate::explain::glossary::{TermKind, term_meaning};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::{PartId, Section};
-use crate::model::records::{custom_kinds, record};
 
 /// Names separated by spaces, their purpose, and what fails without them.
 static PURPOSES: &[(&str, Text, Option<Text>)] = include!(concat!(env!("OUT_DIR"), "/purposes.rs"));
@@ -72,10 +72,11 @@ fn first_sentence(text: Phrase) -> Phrase {
 
 #[cfg(test)]
 mod tests {
+    use porthole_model::products::all_products;
+
     use super::*;
     use crate::explain::articles::article;
     use crate::explain::prose;
-    use crate::model::products::all_products;
 
     #[test]
     fn every_product_has_a_purpose() {

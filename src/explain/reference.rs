@@ -12,6 +12,8 @@ use porthole_base::order::SharedSort;
 use porthole_base::strings::contains_word;
 use porthole_base::{phrase, text};
 use porthole_catalogue::{Circumstances, find};
+use porthole_model::graph::edit_distance;
+use porthole_model::records::records;
 
 use crate::diagnose::render::entry::texts;
 use crate::diagnose::rules::RULES;
@@ -19,8 +21,6 @@ use crate::explain::article::Article;
 use crate::explain::articles::{ARTICLES, article, other_names, plain};
 use crate::explain::flags::every_flag;
 use crate::explain::glossary::{TermKind, entries};
-use crate::model::graph::edit_distance;
-use crate::model::records::records;
 
 /// Number of words of a query that are looked up one by one.
 const MAX_QUERY_WORDS: usize = 12;

@@ -2,10 +2,9 @@
 
 use porthole_base::i18n::{Phrase, Text, thousands};
 use porthole_base::{phrase, text};
-
-use crate::model::component::Role;
-use crate::model::moment::MomentKind;
-use crate::model::part::Section;
+use porthole_model::component::Role;
+use porthole_model::moment::MomentKind;
+use porthole_model::part::Section;
 
 /// A component's role in the cluster.
 pub(crate) const fn role(role: Role) -> Text {

@@ -15,6 +15,9 @@ use std::rc::Rc;
 
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::phrase;
+use porthole_model::change::Change;
+use porthole_model::cluster::Cluster;
+use porthole_model::products;
 
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::dismissal::Dismissed;
@@ -31,9 +34,6 @@ use crate::export::line::Quote;
 use crate::export::next_step::{Case, NextStep};
 use crate::export::short::confidence_label;
 use crate::export::words;
-use crate::model::change::Change;
-use crate::model::cluster::Cluster;
-use crate::model::products;
 use crate::report::excerpt::{Totals, is_excerpt};
 use crate::report::is_complaint;
 use crate::report::{Report, stop_notices};

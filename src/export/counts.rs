@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
 use serde::Serialize;
-
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
 
 /// Numbers of nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::text;
+use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Caption, Edge, Health, Part, Scene};
-use crate::model::part::PartId;
 
 /// The full description of an edge; `None` if it only shows grouping.
 pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {

@@ -7,6 +7,9 @@ mod schema;
 
 use porthole_base::i18n::Lang;
 use porthole_base::span::Seen;
+use porthole_model::change::Change;
+use porthole_model::cluster::{Cluster, Inference};
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Evidence, Finding, Place, Step};
@@ -22,9 +25,6 @@ use crate::export::json::schema::{
 use crate::export::line::Quote;
 use crate::export::next_step::{Case, NextStep};
 use crate::export::words::{confidence_id, severity_id};
-use crate::model::change::Change;
-use crate::model::cluster::{Cluster, Inference};
-use crate::model::object_ref::ObjectRef;
 use crate::report::outputs::Outputs;
 use crate::report::{BlockReport, Report, SourceReport, stop_notices};
 

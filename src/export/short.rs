@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_model::identity::WorkloadId;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Evidence, Finding, Severity};
@@ -15,7 +16,6 @@ use crate::diagnose::views::chain_steps::effect_groups;
 use crate::diagnose::views::glance;
 use crate::export::next_step::{NextStep, is_bare_symptom};
 use crate::export::words;
-use crate::model::identity::WorkloadId;
 
 pub struct ShortAnswer<'a> {
     pub root: &'a Finding,

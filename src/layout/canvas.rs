@@ -1,9 +1,10 @@
 //! A scene under construction.
 
+use porthole_model::part::{PartId, Section};
+
 use crate::layout::card::Card;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
-use crate::model::part::{PartId, Section};
 
 /// Margin around everything, in which the outermost edges run.
 pub(crate) const MARGIN: f32 = 36.0;

@@ -1,8 +1,9 @@
 //! A part before layout.
 
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+
 use crate::layout::scene::{Caption, Drawn, Health};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// A part with its captions.
 #[derive(Clone, Debug)]

@@ -34,6 +34,8 @@ use std::collections::BTreeSet;
 
 use porthole_base::order::{Set, SharedSort};
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
 use crate::layout::canvas::Canvas;
@@ -50,8 +52,6 @@ use crate::layout::health::{Ranked, StateCache};
 use crate::layout::natural::compare_names;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::{Caption, Scene, Shape};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::report::Report;
 
 /// The minimum layout width, in CSS pixels.

@@ -5,16 +5,16 @@ mod states;
 use std::sync::{Arc, OnceLock};
 
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::topology::Presence;
 
 use crate::diagnose::result::diagnosis::ByObject;
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::states::{PodState, PodStates};
 use crate::layout::scene::{Caption, Health};
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::topology::Presence;
 use crate::report::Report;
 use crate::report::excerpt::is_excerpt;
 

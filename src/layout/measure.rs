@@ -3,11 +3,11 @@
 //! text.
 
 use porthole_base::strings::truncate;
+use porthole_model::moment::MomentKind;
+use porthole_model::products;
+use porthole_model::records::record;
 
 use crate::layout::scene::{Caption, Fineness};
-use crate::model::moment::MomentKind;
-use crate::model::products;
-use crate::model::records::record;
 
 /// Maximum characters of a name; longer ones are cut and shown in full on request.
 pub const SHOWN_CHARS: usize = 34;

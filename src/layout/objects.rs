@@ -1,11 +1,11 @@
 //! What pictures show of objects other than pods: ready pods, controllers, images. The fields are read from any output format.
 
 use porthole_base::kind::Kind;
+use porthole_model::cluster::Other;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
 
 use crate::layout::scene::Health;
-use crate::model::cluster::Other;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::report::Report;
 
 /// An object, if the text shows it.

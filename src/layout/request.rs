@@ -1,8 +1,7 @@
 //! The request for a picture. Equal requests give equal scenes.
 
+use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
-
-use crate::model::part::PartId;
 
 /// What to draw, and how.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,14 +5,14 @@ pub mod face;
 mod setting;
 
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
 pub use self::caption::{Caption, Fineness};
 pub use self::face::{Face, Format, Head, Symbol};
 pub use self::setting::{Figure, Setting};
 use crate::layout::geometry::{Point, Rect, Size};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// A picture: parts in painting order (parents before children) and the edges between them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -8,6 +8,8 @@ mod signs;
 pub mod strip;
 
 use porthole_base::time::Stamp;
+use porthole_model::moment::newest_time;
+use porthole_model::part::PartId;
 
 use crate::layout::canvas::{Canvas, MARGIN};
 use crate::layout::card::Card;
@@ -17,8 +19,6 @@ use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Fineness, Scene, Shape};
 use crate::layout::timeline::axis::{Axis, DAY, WIDTH};
 use crate::layout::timeline::lanes::Lane;
-use crate::model::moment::newest_time;
-use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Room for the names.

@@ -1,5 +1,6 @@
 //! Builds the payload that reproduces a report when it is opened.
 
+use porthole_model::remarks::unknown_context_remark;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_read::parse::message::NOT_COLLECTED;
@@ -8,7 +9,6 @@ use crate::diagnose::result::diagnosis::Limit;
 use crate::link::draft::Draft;
 use crate::link::excerpt::{Choice, Extent, Filter, Visit, excerpt_of};
 use crate::link::notes::Notes;
-use crate::model::remarks::unknown_context_remark;
 use crate::report::{Report, stop_notices};
 
 /// The name of the input that holds the texts of an opened payload.

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_model::object_ref::ObjectRef;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 use porthole_redact::masks::Masks;
@@ -19,7 +20,6 @@ use crate::link::notes::note_line;
 use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::LOG_CONTEXT;
 use crate::link::redacted::Redacted;
-use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 use crate::session::Session;
 

@@ -3,6 +3,14 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_model::application::is_system_namespace;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::Address;
+use porthole_model::identity::{WorkloadId, is_same_host};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::products;
+use porthole_model::spec::Node;
 use porthole_read::parse::cell::is_name;
 use porthole_redact::aliases::{Aliases, HideOptions, Names};
 
@@ -10,14 +18,6 @@ use crate::diagnose::result::finding::Finding;
 use crate::link::facts::field_type;
 use crate::link::quotes::Quote;
 use crate::link::redacted::commands::hosts_in;
-use crate::model::application::is_system_namespace;
-use crate::model::cluster::Cluster;
-use crate::model::graph::Address;
-use crate::model::identity::{WorkloadId, is_same_host};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::products;
-use crate::model::spec::Node;
 use crate::report::Report;
 
 /// Registries that everyone uses.

@@ -3,12 +3,12 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
+use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::mask_text;
 
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::excerpt::Moved;
-use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 
 /// The user's choices that are shared with the texts.

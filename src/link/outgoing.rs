@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_model::unjudged::UnjudgedKind;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_redact::aliases::Replacement;
@@ -26,7 +27,6 @@ use crate::link::reduce::incidents::{Subject, fits_chat, reduce_to};
 use crate::link::reduce::quotes::{Wanted, without_needless};
 use crate::link::reduce::withheld::with_details_withheld;
 use crate::link::story::{self, Sentences};
-use crate::model::unjudged::UnjudgedKind;
 use crate::report::Report;
 use crate::report::excerpt::Totals;
 use crate::session::Session;

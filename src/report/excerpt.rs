@@ -4,8 +4,8 @@
 
 use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
 
-use crate::model::cluster::Cluster;
 use crate::report::{BlockReport, Report, SourceReport};
 
 /// Ends the command of a cut list; `290 of 10048 lines` follows.

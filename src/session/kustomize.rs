@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::tree::{Tree, Value, yaml};
+use porthole_model::build::Placement;
+use porthole_model::build::budget::Resource;
 
-use crate::model::build::Placement;
-use crate::model::build::budget::Resource;
 use crate::session::preview::HEAD_LEN;
 
 /// Any other field changes or generates objects. `bases` is the old name for folders in `resources`.

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::model::cluster::Cluster;
-use crate::model::comparison::masked_differences;
-use crate::model::spec::Fingerprint;
+use porthole_model::cluster::Cluster;
+use porthole_model::comparison::masked_differences;
+use porthole_model::spec::Fingerprint;
+
 use crate::session::Session;
 
 impl Session {

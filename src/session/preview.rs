@@ -1,10 +1,10 @@
 //! What the beginning of a text shows about the whole: whether kubectl printed it, or whether it declares objects.
 
 use porthole_base::span::SourceId;
+use porthole_model::build::budget::{Amounts, Resource};
 use porthole_read::parse::format::MatchCertainty;
 use porthole_read::parse::kube_context::KubeContext;
 
-use crate::model::build::budget::{Amounts, Resource};
 use crate::report::BlockReport;
 use crate::session::text::{Content, File, Role, Settings, read_text};
 

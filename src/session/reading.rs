@@ -7,14 +7,14 @@ use std::ops::ControlFlow;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::SourceId;
+use porthole_model::build::Builder;
+use porthole_model::build::budget::Amounts;
+use porthole_model::provenance::Renderer;
 use porthole_read::ingest::sources::{Source, offset};
 use porthole_read::ingest::unpack::Refusal;
 use porthole_read::ingest::unpack::{Limits, Refused, is_shared_file, unpack};
 use porthole_read::parse::kube_context::KubeContext;
 
-use crate::model::build::Builder;
-use crate::model::build::budget::Amounts;
-use crate::model::provenance::Renderer;
 use crate::report::{SourceReport, UNREAD_REST};
 use crate::session::Input;
 use crate::session::preview::HEAD_LEN;

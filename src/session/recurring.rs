@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use porthole_base::order::SharedSort;
+use porthole_model::cluster::Cluster;
 use porthole_redact::hit::{Found, Secret};
 use porthole_redact::literals::Literals;
 use porthole_redact::{MASK, is_named_secret, is_secret_variable};
 
-use crate::model::cluster::Cluster;
 use crate::report::SourceReport;
 use crate::session::Session;
 

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use porthole_base::span::{Seen, SourceId, Span};
 use porthole_catalogue::distinct_fault;
 use porthole_catalogue::level::Level;
+use porthole_model::cluster::Cluster;
+use porthole_model::statement::statements;
 use porthole_read::ingest::sources::lines_of;
 use porthole_read::parse::formats::installer::is_failed_task;
 use porthole_read::parse::log::said::{message_of_line, truncate};
@@ -13,8 +15,6 @@ use porthole_read::parse::log::shapes::line as log_line;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Severity;
 use crate::diagnose::result::verdict::Verdict;
-use crate::model::cluster::Cluster;
-use crate::model::statement::statements;
 use crate::report::SourceReport;
 use crate::session::Session;
 

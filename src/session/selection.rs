@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::strings::folders_of;
+use porthole_model::provenance::Renderer;
 
-use crate::model::provenance::Renderer;
 use crate::session::kustomize::{Kustomization, Roots};
 use crate::session::preview::{Output, begins_like_output, declares_objects, is_list};
 use crate::session::text::Role;

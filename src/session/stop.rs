@@ -3,10 +3,9 @@
 use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::phrase;
 use porthole_base::strings::truncate;
+use porthole_model::build::budget::Resource;
 use porthole_read::ingest::unpack::Refusal;
 use porthole_read::parse::message::NOT_COLLECTED;
-
-use crate::model::build::budget::Resource;
 
 const MAX_REASON_CHARS: usize = 80;
 

@@ -4,10 +4,10 @@ use std::cell::RefCell;
 use std::io;
 use std::rc::Rc;
 
+use porthole_model::build::budget::Resource;
 use porthole_read::ingest::bundle::bundle;
 
 use super::*;
-use crate::model::build::budget::Resource;
 
 const HEADER: &str = "NAME   READY   STATUS    RESTARTS   AGE\n";
 

@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use porthole_base::phrase;
 use porthole_base::span::SourceId;
+use porthole_model::build::budget::{Amounts, Budget, Resource};
+use porthole_model::build::{Builder, Builders, Placement};
 use porthole_read::ingest::decode::MakeGb18030;
 use porthole_read::ingest::sources::Source;
 use porthole_read::ingest::window::Window;
@@ -13,8 +15,6 @@ use porthole_read::parse::format::MatchCertainty;
 use porthole_read::parse::kube_context::KubeContext;
 use porthole_read::parse::reader::read_in;
 
-use crate::model::build::budget::{Amounts, Budget, Resource};
-use crate::model::build::{Builder, Builders, Placement};
 use crate::report::{BlockReport, SourceReport};
 use crate::session::source_report::source_report;
 use crate::session::stop::Stop;

@@ -6,14 +6,14 @@ use porthole_base::command_line::CommandLine;
 use porthole_base::command_line::effects::is_unrelated_to_health;
 use porthole_base::failure::may_be_error;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::cluster::Cluster;
+use porthole_model::unjudged::{Unjudged, UnjudgedKind};
 use porthole_read::parse::cell::is_name;
 use porthole_read::parse::formats::can_i::REQUESTED_VALUES;
 use porthole_read::parse::log::access::Request;
 use porthole_read::parse::log::line::Body;
 use porthole_read::parse::log::shapes::line;
 
-use crate::model::cluster::Cluster;
-use crate::model::unjudged::{Unjudged, UnjudgedKind};
 use crate::report::{BlockReport, SourceReport};
 use crate::session::Session;
 

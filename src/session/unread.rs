@@ -2,9 +2,9 @@
 
 use porthole_base::span::{SourceId, Span};
 use porthole_base::strings::contains_word;
+use porthole_model::provenance::Unrendered;
 use porthole_read::parse::issue::damage::{damaged_row, unused_failure};
 
-use crate::model::provenance::Unrendered;
 use crate::report::{BlockReport, SourceReport};
 use crate::session::selection::renderer;
 use crate::session::text::UNRENDERED;

@@ -10,10 +10,10 @@ use std::sync::mpsc::{self, Receiver, Sender, SyncSender, TryRecvError};
 use std::sync::{Arc, Mutex};
 use std::thread::{self, Scope};
 
+use porthole_model::build::budget::{Amounts, Resource};
+use porthole_model::build::detached::Detached;
 use porthole_read::ingest::decode::{HEAD, sniff};
 
-use crate::model::build::budget::{Amounts, Resource};
-use crate::model::build::detached::Detached;
 use crate::session::reading::{Reading, Scheduler};
 use crate::session::text::{Content, File, Outcome, Settings, read_text};
 

@@ -1,12 +1,12 @@
 //! Determines which controller replaces a pod.
 
 use porthole_base::kind::Kind;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Placement;
+use porthole_model::identity::{KnownBy, WorkloadId, parent_of};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
 
-use crate::model::cluster::Cluster;
-use crate::model::component::Placement;
-use crate::model::identity::{KnownBy, WorkloadId, parent_of};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::whatif::listed::is_listed;
 
 /// What replaces a lost pod.

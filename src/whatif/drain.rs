@@ -9,9 +9,10 @@ mod pods;
 mod simulation;
 mod timeline;
 
+use porthole_model::cluster::Cluster;
+
 use crate::diagnose::command::fit_all;
 use crate::diagnose::result::finding::Step;
-use crate::model::cluster::Cluster;
 use crate::whatif::Course;
 use crate::whatif::drain::plan::Plan;
 use crate::whatif::failure::{Failure, What};

@@ -4,10 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
-
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::node_group;
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::node_group;
 
 /// In a zone with more nodes, evictions slow down instead of stopping. Source: `--large-cluster-size-threshold`.
 const LARGE_ZONE_NODES: usize = 50;

@@ -4,13 +4,12 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::{self, Set};
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::node_group;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::query::pods::list_names;
 use serde::{Deserialize, Serialize};
-
-use crate::model::cluster::Cluster;
-use crate::model::node_group;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::query::pods::list_names;
 
 /// A kind of failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

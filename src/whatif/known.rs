@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::order::Set;
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::pod::Pod;
+use porthole_model::query::node_fit::takes_pods;
+use porthole_model::query::replicas::Replicas;
 
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::pod::Pod;
-use crate::model::query::node_fit::takes_pods;
-use crate::model::query::replicas::Replicas;
 use crate::whatif::controller::{Controller, controller};
 use crate::whatif::evictions::Zones;
 use crate::whatif::failure::node_names;

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::workload::workload_name;
 
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::workload::workload_name;
 use crate::whatif::controller::{Controller, controller, job_waits};
 use crate::whatif::known::Known;
 use crate::whatif::room::{Room, Why};

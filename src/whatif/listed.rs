@@ -2,8 +2,7 @@
 
 use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
-
-use crate::model::cluster::Cluster;
+use porthole_model::cluster::Cluster;
 
 /// Whether all objects of a kind in a namespace are listed; `None` means all namespaces.
 pub(crate) fn is_listed(cluster: &Cluster, kind: &Kind, namespace: Option<&str>) -> bool {

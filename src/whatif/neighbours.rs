@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::node_choice::NodeChoice;
-use crate::model::query::node_fit::untolerated;
-use crate::model::spec::{Node as Field, Selector};
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::node_choice::NodeChoice;
+use porthole_model::query::node_fit::untolerated;
+use porthole_model::spec::{Node as Field, Selector};
 
 const ANTI_AFFINITY: &str = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.*";
 const AFFINITY: &str = "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution.*";

@@ -3,11 +3,11 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::order;
 use porthole_base::phrase;
+use porthole_model::component::{Placement, Role};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::replicas::Serving;
 
-use crate::model::component::{Placement, Role};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::replicas::Serving;
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 use crate::whatif::situation::Situation;

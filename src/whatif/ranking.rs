@@ -4,10 +4,10 @@ use std::cmp::Reverse;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
 use serde::{Deserialize, Serialize};
 
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
 use crate::whatif::Loss;
 use crate::whatif::failure::{Failure, What, zone_names};
 use crate::whatif::known::Known;

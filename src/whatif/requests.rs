@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::quantity::milli;
-use crate::model::query::node_fit::{allocatable, request};
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::quantity::milli;
+use porthole_model::query::node_fit::{allocatable, request};
 
 /// The resources that every node has.
 pub(crate) const RESOURCES: [&str; 3] = ["cpu", "memory", "pods"];

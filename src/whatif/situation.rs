@@ -4,7 +4,8 @@ pub(crate) mod control_plane;
 
 use std::collections::BTreeSet;
 
-use crate::model::node_group;
+use porthole_model::node_group;
+
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 use crate::whatif::situation::control_plane::ControlPlane;

@@ -1,9 +1,10 @@
 //! What works right after some failures, or without any in the cluster as it was pasted.
 
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::topology::Presence;
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::topology::Presence;
+
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 use crate::whatif::situation::Situation;

@@ -1,12 +1,12 @@
 //! Kubernetes timings in seconds, adjusted for this cluster's version and flags.
 
 use porthole_base::time::parse_age;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::pod::Pod;
+use porthole_model::query::tolerations::{Toleration, UNREACHABLE};
 
 use crate::diagnose::facts::releases::minor;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::pod::Pod;
-use crate::model::query::tolerations::{Toleration, UNREACHABLE};
 
 /// How often the node controller checks nodes. Source: `--node-monitor-period`.
 const MONITOR_PERIOD: u32 = 5;

@@ -6,15 +6,15 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::graph::{Reference, Relation};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::replicas::Serving;
+use porthole_model::query::workload::workload_name;
 
 use crate::diagnose::families::hanging::of_stateful_set;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::graph::{Reference, Relation};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::replicas::Serving;
-use crate::model::query::workload::workload_name;
 use crate::whatif::left::abbreviated;
 
 /// Ingress products that only configure a proxy or a load balancer elsewhere. Requests do not pass through their pods.

@@ -1,15 +1,14 @@
 //! Whether the volumes of a pod can follow it to another node.
 
 use porthole_base::kind::Kind;
-
-use crate::model::cluster::{Cluster, Other};
-use crate::model::component::Role;
-use crate::model::node::Node;
-use crate::model::node_group;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::storage::{claims_of, storage_class};
-use crate::model::spec::{Node as Field, Selector};
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::component::Role;
+use porthole_model::node::Node;
+use porthole_model::node_group;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::storage::{claims_of, storage_class};
+use porthole_model::spec::{Node as Field, Selector};
 
 /// The kind of storage that a pod uses, from least to most tied to its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,7 +8,7 @@ use crate::support::prose::is_han;
 use crate::support::source::{Source, sources};
 
 /// The code that must not depend on wording, as path prefixes. `src/diagnose/render` is exempt.
-const LOGIC: [&str; 5] = ["src/diagnose/", "src/model/query/", "src/report.rs", "src/compare/follow_up.rs", "src/link"];
+const LOGIC: [&str; 5] = ["src/diagnose/", "crates/model/src/query/", "src/report.rs", "src/compare/follow_up.rs", "src/link"];
 
 /// Code that two rules share belongs in `model` or in `diagnose::families`.
 #[test]
@@ -106,10 +106,10 @@ fn direct_reads_are_recognised() {
     assert!(direct_reads("input.events().chain(input\n  .events_about(id)); let logs = input.logs_meaning(a); it.messages").is_empty());
 }
 
-/// `src/model/fields/printed.rs` maps each API path to its columns, so that a rule works on every form of an object.
+/// `crates/model/src/fields/printed.rs` maps each API path to its columns, so that a rule works on every form of an object.
 #[test]
 fn no_rule_looks_up_a_printed_name() {
-    let table = sources("src/model/fields").into_iter().find(|it| it.path.ends_with("printed.rs")).unwrap();
+    let table = sources("crates/model/src/fields").into_iter().find(|it| it.path.ends_with("printed.rs")).unwrap();
     let printed: Vec<&String> = table.literals.iter().map(|(_, text)| text).filter(|it| it.starts_with(char::is_uppercase)).collect();
     assert!(printed.len() > 100, "only {} names", printed.len());
     let mut violations = Vec::new();

@@ -83,7 +83,7 @@ fn the_index_by_object_agrees_with_a_search() {
             assert_eq!(by_object.findings_about(object).collect::<Vec<_>>(), about, "{object:?}");
             assert_eq!(by_object.severity_of(object), about.iter().map(|it| it.severity).max());
         }
-        assert_eq!(by_object.severity_of(&porthole::model::object_ref::ObjectRef::node("nobody")), None);
+        assert_eq!(by_object.severity_of(&porthole_model::object_ref::ObjectRef::node("nobody")), None);
     }
 }
 

@@ -177,7 +177,7 @@ fn recovery_pods_that_a_newer_list_shows_ready_are_in_no_incident() {
     let lists: Vec<_> = faults().into_iter().filter(|(_, text)| is_one_list(text)).collect();
     check(&lists, 400..900, |text, days| {
         let report = crate::support::read(text);
-        let row = |pod: &porthole::model::object_ref::ObjectRef| {
+        let row = |pod: &porthole_model::object_ref::ObjectRef| {
             format!("{:<40}{:<70}1/1     Running   0          {days}d\n", pod.namespace.as_deref().unwrap(), pod.name)
         };
         let rows: String = report.cluster.pods.keys().map(row).collect();

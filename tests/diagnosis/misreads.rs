@@ -45,5 +45,5 @@ fn a_journal_belongs_to_the_node_with_its_whole_name() {
 fn the_request_of_a_pod_replaces_those_of_its_containers() {
     let text = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: dock\nspec:\n  resources: {requests: {cpu: '3'}}\n  containers:\n  - {name: dock, resources: {requests: {cpu: '1'}}}\n";
     let cluster = read(text).cluster;
-    assert_eq!(porthole::model::query::node_fit::request(cluster.pods.values().next().unwrap(), "cpu"), Some(3_000));
+    assert_eq!(porthole_model::query::node_fit::request(cluster.pods.values().next().unwrap(), "cpu"), Some(3_000));
 }

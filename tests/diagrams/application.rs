@@ -4,8 +4,8 @@ use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Part, Scene};
-use porthole::model::part::PartId;
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use super::drawn::invariants::check_diagram;
 use crate::support::read;

@@ -5,9 +5,9 @@ use std::path::Path;
 use porthole::export::picture::poster::Poster;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
-use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use super::drawn::invariants::check_diagram;
 use super::drawn::many::many;
@@ -60,7 +60,7 @@ fn faults(name: &str, report: &Report) -> Vec<String> {
             !matches!((&it.id, it.shape), (PartId::Group { .. }, Shape::Chip))
                 && root.is_some_and(|root| root.objects().any(|id| it.objects.contains(id)))
         };
-        let has_object = root.is_some_and(|it| it.subject != porthole::model::object_ref::ObjectRef::cluster());
+        let has_object = root.is_some_and(|it| it.subject != porthole_model::object_ref::ObjectRef::cluster());
         if viewport.1 > 600 && has_object && !is_generic && !scene.parts.iter().any(shows) {
             here.push("the first incident's object is folded or missing".to_owned());
         }
@@ -117,7 +117,7 @@ fn a_single_error_is_placed_in_a_generic_picture() {
 
 #[test]
 fn moved_pods_are_named_inside_the_node_that_could_take_them() {
-    use porthole::model::object_ref::ObjectRef;
+    use porthole_model::object_ref::ObjectRef;
 
     let report = read(Cases::read("tests/simulation/whatif/a-shop.txt").preamble.strip_suffix('\n').unwrap());
     let moves = (0..9).map(|n| (ObjectRef::pod(Some("shop"), format!("app{n}-7b9d5f6c48-kq7vx")), "worker-3".to_owned())).collect();

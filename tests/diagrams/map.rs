@@ -9,9 +9,9 @@ use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::geometry::Point;
 use porthole::layout::scene::face::Symbol;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
-use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole::teach::examples::PREVIEW;
+use porthole_model::part::PartId;
 
 use super::drawn::invariants::check_diagram;
 use crate::support::{corpus, read, session};

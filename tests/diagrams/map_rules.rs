@@ -10,14 +10,14 @@ use porthole::export::picture::simulated::simulated;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::face::{Format, Symbol};
 use porthole::layout::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};
-use porthole::model::calls::references;
-use porthole::model::object_ref::ObjectRef;
-use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole::whatif::failure::{Failure, What};
 use porthole::whatif::{Fate, course};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
+use porthole_model::calls::references;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use super::drawn::invariants::check_diagram;
 use crate::support::fixture::fixture;

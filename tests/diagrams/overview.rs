@@ -5,9 +5,9 @@ use porthole::layout::diagram::connections::draw as draw_connections;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::geometry::Rect;
 use porthole::layout::scene::{Health, Scene, Shape};
-use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use super::drawn::edges::line_faults;
 use super::drawn::invariants::check_diagram;
@@ -39,7 +39,7 @@ fn a_large_namespace_counts_every_workload_and_lists_its_pods_when_opened() {
     let words = super::application::words(&draw(&report, &request));
     assert!(words.contains(&format!("Ok: {} more", 200 - words.matches("Ok: crate").count())) && words.contains("400"), "{words}");
 
-    let last = porthole::model::object_ref::ObjectRef::pod(Some("yard"), "crate299-5d8f7c6b94-k7m2p");
+    let last = porthole_model::object_ref::ObjectRef::pod(Some("yard"), "crate299-5d8f7c6b94-k7m2p");
     let opened = draw(&report, &DiagramRequest { namespace: Some("yard".to_owned()), objects: vec![last.clone()], ..request });
     let card = opened.parts.iter().find(|part| matches!(part.id, PartId::Pod(_)) && part.objects.contains(&last)).unwrap();
     assert_eq!(card.objects.len(), 2);
@@ -155,7 +155,7 @@ fn every_cluster_has_the_level_and_no_connection_crosses_a_card() {
 
 #[test]
 fn a_compared_namespace_is_no_card() {
-    let namespace = porthole::model::object_ref::ObjectRef::cluster_scoped(porthole_base::kind::Kind::Namespace, "tides");
+    let namespace = porthole_model::object_ref::ObjectRef::cluster_scoped(porthole_base::kind::Kind::Namespace, "tides");
     let scene = draw(&read(PODS), &DiagramRequest { incident: None, objects: vec![namespace.clone()], ..laptop() });
     assert_eq!(place(&scene, &PartId::Pod(namespace)), None);
 }

@@ -4,8 +4,8 @@ use porthole::export::captions::caption_text;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::face::{Format, Symbol};
 use porthole::layout::scene::{Caption, Part, Scene, Shape};
-use porthole::model::part::PartId;
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use super::map_rules::clusters;
 use crate::support::read;

@@ -2,21 +2,21 @@
 
 use std::collections::BTreeSet;
 
-use clusters::{cluster, lesson};
 use porthole::layout::edge_purpose::EdgePurpose;
 use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene};
-use porthole::model::part::PartId;
-use porthole::model::scope::Scope;
-use porthole::model::topology::{EtcdLayout, Topology};
 use porthole::report::Report;
 use porthole_base::kind::Kind;
-use print::print;
+use porthole_model::part::PartId;
+use porthole_model::scope::Scope;
+use porthole_model::topology::{EtcdLayout, Topology};
 
 use super::drawn::clusters;
 use super::drawn::invariants::check_diagram;
 use super::drawn::print;
 use crate::support::seed::{SEED, report};
+use clusters::{cluster, lesson};
+use print::print;
 
 /// The number of parts up to which the SVG stays responsive.
 const PARTS_CAP: usize = 480;
@@ -89,7 +89,7 @@ fn every_edge_has_its_purpose_and_port() {
             other => panic!("{other:?}"),
         }
     };
-    let pod = |name: &str| PartId::Pod(porthole::model::object_ref::ObjectRef::pod(Some("kube-system"), name));
+    let pod = |name: &str| PartId::Pod(porthole_model::object_ref::ObjectRef::pod(Some("kube-system"), name));
     assert_eq!(purpose(&PartId::Kubectl, &PartId::Endpoint), (EdgePurpose::Command, "8443".to_owned(), true));
     assert_eq!(purpose(&PartId::Endpoint, &pod("kube-apiserver-cp-1")), (EdgePurpose::Request, "6443".to_owned(), false));
     assert_eq!(purpose(&pod("kube-apiserver-cp-1"), &pod("etcd-cp-1")), (EdgePurpose::Store, "2379".to_owned(), true));
@@ -105,7 +105,7 @@ fn every_edge_has_its_purpose_and_port() {
 fn nodes_are_sorted_naturally() {
     let mut report = Report::default();
     for name in ["cp-10", "cp-2", "cp-1"] {
-        report.cluster.nodes.insert(name.to_owned(), porthole::model::node::Node::new(name));
+        report.cluster.nodes.insert(name.to_owned(), porthole_model::node::Node::new(name));
     }
     let nodes: Vec<String> =
         layout(&report).parts.into_iter().filter_map(|it| if let PartId::Node(name) = it.id { Some(name) } else { None }).collect();
@@ -180,7 +180,7 @@ fn pods_are_placed_by_count_only_if_the_list_is_complete_and_matches() {
         assert_eq!((proxy.presence, proxy.objects.len()), (Drawn::Inferred, 3));
     }
     let mut fewer = lesson();
-    fewer.cluster.pods.remove(&porthole::model::object_ref::ObjectRef::pod(Some("kube-system"), "kube-proxy-6nkbl"));
+    fewer.cluster.pods.remove(&porthole_model::object_ref::ObjectRef::pod(Some("kube-system"), "kube-proxy-6nkbl"));
     let scene = layout(&fewer);
     assert_eq!(part(&scene, &PartId::Product("kube-proxy".to_owned())).objects.len(), 2);
     let mut cut = lesson();

@@ -5,20 +5,20 @@ use porthole::layout::geometry::Rect;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::scene::{Caption, Health, Part, Scene, Shape};
-use porthole::model::event::Event;
-use porthole::model::object_ref::ObjectRef;
-use porthole::model::part::PartId;
-use porthole::model::pod::{Pod, Restarts};
 use porthole::report::Report;
 use porthole::ui::route::{parse_part, part_word};
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
-use print::print;
+use porthole_model::event::Event;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::{Pod, Restarts};
 use proptest::prelude::*;
 
 use super::drawn::print;
 use crate::support::read;
+use print::print;
 
 fn drawn(report: &Report) -> Scene {
     layout(report, &LayoutRequest { picture: Picture::Timeline, ..LayoutRequest::default() })

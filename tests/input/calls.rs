@@ -3,8 +3,8 @@
 //! The objects of each case in `calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
 
 use porthole::link::outgoing::contents::Scope;
-use porthole::model::calls::calls;
 use porthole::{Report, Session};
+use porthole_model::calls::calls;
 use porthole_redact::aliases::HideOptions;
 use serde_json::{Value, json};
 

@@ -56,7 +56,7 @@ fn cells_survive() {
         let mut session = Session::default();
         session.add(path, std::fs::read(format!("tests/corpus/real/{path}")).unwrap());
         let pods = session.analyze().cluster.pods;
-        let cells = |pod: &porthole::model::pod::Pod| {
+        let cells = |pod: &porthole_model::pod::Pod| {
             let cell = |it: &Option<porthole_base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone());
             (cell(&pod.status), pod.ready.as_ref().map(|it| it.value), pod.restarts.as_ref().map(|it| it.value.count), cell(&pod.node))
         };

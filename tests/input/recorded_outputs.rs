@@ -232,7 +232,7 @@ fn corrections_by_the_user_are_applied() {
 /// Pods with namespace, name and STATUS.
 fn pods(report: &Report) -> Vec<String> {
     let pods = report.cluster.pods.values();
-    let status = |pod: &porthole::model::pod::Pod| pod.status.as_ref().map_or_else(String::new, |it| it.value.clone());
+    let status = |pod: &porthole_model::pod::Pod| pod.status.as_ref().map_or_else(String::new, |it| it.value.clone());
     pods.map(|pod| format!("{}/{} {}", pod.id.namespace.as_deref().unwrap_or("?"), pod.id.name, status(pod))).collect()
 }
 

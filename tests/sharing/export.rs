@@ -9,15 +9,15 @@ use porthole::export::json::json;
 use porthole::export::line::Line;
 use porthole::export::markdown::markdown;
 use porthole::export::text::text;
-use porthole::model::cluster::Cluster;
-use porthole::model::node::Node;
-use porthole::model::object_ref::ObjectRef;
-use porthole::model::pod::Pod;
 use porthole::report::{BlockReport, IssueReport, Report, SourceReport};
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::{Seen, Span};
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
 use serde_json::{Value, json as value};
 
 /// A name with a code fence, a tag, a table cell, a link, a mention, a line break and a terminal control sequence.
@@ -183,7 +183,7 @@ fn nodes_are_counted_by_role_and_status() {
         report.cluster.nodes.insert(name.to_owned(), node);
     }
     let other = ObjectRef::namespaced(Kind::Deployment, "shop", "web");
-    let seen = porthole::model::cluster::Other { id: other.clone(), fields: Map::default(), sightings: Vec::new() };
+    let seen = porthole_model::cluster::Other { id: other.clone(), fields: Map::default(), sightings: Vec::new() };
     report.cluster.others.insert(other, seen);
     let cluster = &to_json(&report)["cluster"];
     assert_eq!(cluster["nodes"], value!({"total": 3, "control_plane": 1, "worker": 2, "ready": 2}));

@@ -10,12 +10,12 @@ use porthole::layout::geometry::{Point, Rect, Size};
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
-use porthole::model::object_ref::ObjectRef;
-use porthole::model::part::PartId;
 use porthole_base::i18n::Lang;
-use well_formed::{Element, read};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::support::seed::report;
+use well_formed::{Element, read};
 
 /// Names that try to break out of plain text.
 const HOSTILE: &[&str] = &[

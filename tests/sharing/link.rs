@@ -9,9 +9,9 @@ use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
-use porthole::model::object_ref::ObjectRef;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::aliases::HideOptions;
 

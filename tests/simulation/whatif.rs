@@ -22,11 +22,11 @@
 
 use std::path::Path;
 
-use porthole::model::cluster::Cluster;
 use porthole::teach::examples::EXAMPLES;
 use porthole::whatif::failure::{Failure, read};
 use porthole::whatif::ranking::{Point, single_points};
 use porthole::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict};
+use porthole_model::cluster::Cluster;
 
 use crate::support;
 use crate::support::fixture::Cases;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use porthole::model::part::PartId;
 use porthole::teach::lesson::short_class::short_class;
 use porthole::teach::lesson::{every_question, steps};
+use porthole_model::part::PartId;
 
 use super::lesson::right;
 use crate::support::read;

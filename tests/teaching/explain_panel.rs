@@ -4,10 +4,10 @@ use porthole::explain::explanation::Explanation;
 use porthole::explain::explanation::Verdict::{Good, Notable, Plain};
 use porthole::explain::inspection::Inspection;
 use porthole::explain::panel::explain;
-use porthole::model::object_ref::ObjectRef;
-use porthole::model::part::{PartId, Section};
 use porthole::report::Report;
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::{PartId, Section};
 
 use crate::support::prose;
 use crate::support::seed::{SEED, report};

@@ -1,4 +1,4 @@
-//! Converts the records in `src/model/components/`. `docs/components.md` describes their keys.
+//! Converts the records in `crates/model/src/components/`. `docs/components.md` describes their keys.
 
 use serde::Deserialize;
 

@@ -11,9 +11,9 @@ use porthole::export::compose::assistant::MIN_ASSISTANT_SIZE;
 use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::page_url::page_url;
-use porthole::model::quantity::milli;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_model::quantity::milli;
 use porthole_redact::aliases::HideOptions;
 
 use crate::environment::lang_of;

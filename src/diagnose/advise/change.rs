@@ -3,14 +3,15 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::quantity::milli;
+use porthole_model::rollout::template::{Difference, Template};
+use porthole_model::rollout::{Rollout, template_of};
+
 use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_change as texts;
 use crate::diagnose::wording::duration::duration;
-use crate::model::quantity::milli;
-use crate::model::rollout::template::{Difference, Template};
-use crate::model::rollout::{Rollout, template_of};
 
 /// Further fields are only counted.
 const MAX_FIELDS: usize = 3;

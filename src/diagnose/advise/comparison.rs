@@ -1,12 +1,13 @@
 //! Says how a failing pod differs from what works. A difference is the cause only if the error points at it.
 
+use porthole_model::comparison::{Baseline, Comparer};
+use porthole_model::identity::WorkloadId;
+use porthole_model::rollout::template::Difference;
+
 use crate::diagnose::advise::change::{blamed, list, name_of, shown_values};
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_comparison as texts;
-use crate::model::comparison::{Baseline, Comparer};
-use crate::model::identity::WorkloadId;
-use crate::model::rollout::template::Difference;
 
 pub(super) fn add(input: &Input<'_>, comparer: &Comparer<'_, '_>, pod: &Pod, root: &mut Candidate) {
     for mut comparison in comparer.compare(pod) {

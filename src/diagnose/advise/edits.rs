@@ -2,6 +2,12 @@
 
 use porthole_base::span::Seen;
 use porthole_base::time::Stamp;
+use porthole_model::component::Role;
+use porthole_model::graph::Relation;
+use porthole_model::identity::WorkloadId;
+use porthole_model::rollout::just_precedes;
+use porthole_model::status::SWITCHES;
+use porthole_model::writes::{Write, writer_of};
 
 use crate::diagnose::advise::change::RECENT_CHANGE_SECS;
 use crate::diagnose::advise::failing_path::FailingPath;
@@ -10,12 +16,6 @@ use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_edits as texts;
 use crate::diagnose::wording::duration::duration;
-use crate::model::component::Role;
-use crate::model::graph::Relation;
-use crate::model::identity::WorkloadId;
-use crate::model::rollout::just_precedes;
-use crate::model::status::SWITCHES;
-use crate::model::writes::{Write, writer_of};
 
 /// The pods of one rollout start within this time of each other.
 const ROLLOUT_SECS: i64 = 600;

@@ -7,6 +7,9 @@ use porthole_catalogue::Meaning;
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entry::{Harm, fill_slots};
 use porthole_catalogue::schema::Speaker;
+use porthole_model::identity::{WorkloadId, whole_of};
+use porthole_model::query::pods::list_names;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::advise::change::RECENT_CHANGE_SECS;
 use crate::diagnose::advise::mentioned;
@@ -21,9 +24,6 @@ use crate::diagnose::texts::advise_entry as texts;
 use crate::diagnose::wording::duration::duration;
 use crate::diagnose::wording::entry_fix::{fix, hazards};
 use crate::diagnose::wording::entry_title;
-use crate::model::identity::{WorkloadId, whole_of};
-use crate::model::query::pods::list_names;
-use crate::model::statement::Carrier;
 
 /// Fills in the candidate from its catalogue match.
 pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Reading, message: &Message<'_>) {

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use porthole_base::time::Stamp;
+use porthole_model::identity::whole_of;
 
 use crate::diagnose::families::dns::{fails_on_dns, servers};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::add_callees;
 use crate::diagnose::read::standing::requests::Outage;
-use crate::model::identity::whole_of;
 
 pub(super) struct FailingPath<'a> {
     /// The workloads of the subject.

@@ -1,5 +1,7 @@
 //! Says how to make the change that a fix needs: through the owner of the object, or else with the exact command.
 
+use porthole_model::identity::whole_of;
+
 use crate::diagnose::advise::change::point_at_change;
 use crate::diagnose::advise::failing_path::FailingPath;
 use crate::diagnose::advise::owner::Owner;
@@ -8,7 +10,6 @@ use crate::diagnose::candidate::FixCommands;
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::edit::patch::target;
 use crate::diagnose::texts::advise_fix_commands as texts;
-use crate::model::identity::whole_of;
 
 /// `root` is the root cause of an incident. An effect needs no change of its own.
 pub(super) fn add(input: &Input<'_>, root: &mut Candidate, path: &FailingPath<'_>) {

@@ -1,11 +1,11 @@
 //! Keeps kubeadm's commands away from what kubeadm does not manage. Every fix passes through here.
 
 use porthole_catalogue::schema::Speaker;
+use porthole_model::application::is_system_namespace;
+use porthole_model::products;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_kubeadm as texts;
-use crate::model::application::is_system_namespace;
-use crate::model::products;
 
 /// The distributions that kubeadm sets up with its usual paths.
 const MANAGED: [&str; 2] = ["kubeadm", "kind"];

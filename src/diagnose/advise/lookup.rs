@@ -9,8 +9,9 @@ mod variable;
 
 use std::cell::OnceCell;
 
+use porthole_model::graph::LooseEnds;
+
 use crate::diagnose::prelude::*;
-use crate::model::graph::LooseEnds;
 
 pub(super) struct Lookup<'a> {
     input: &'a Input<'a>,

@@ -2,10 +2,10 @@
 
 use porthole_base::span::Span;
 use porthole_catalogue::target::PORTS;
+use porthole_model::query::pods as queries;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_mentioned as texts;
-use crate::model::query::pods as queries;
 
 /// A sentence about the server that usually listens on the port of an address: `10.0.0.4:2379`, `db port 5432`.
 pub(super) fn usual_server(address: &str) -> Option<Wording> {

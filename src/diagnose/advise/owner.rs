@@ -1,11 +1,11 @@
 //! Who controls an object, and so where a change to it belongs.
 
 use porthole_base::kind::is_foreign;
+use porthole_model::cluster::Cluster;
 
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_owner as texts;
-use crate::model::cluster::Cluster;
 
 pub(super) enum Owner<'a> {
     /// The kind and the name of a custom resource.

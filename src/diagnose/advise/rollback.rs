@@ -6,6 +6,8 @@ mod proof;
 use std::collections::BTreeSet;
 
 use porthole_base::strings::MASK;
+use porthole_model::rollout::template::{Difference, Template, differences};
+use porthole_model::rollout::{MAX_AGE_SECS, Rollout, revision_of, template_of};
 
 use crate::diagnose::advise::change::{blamed, fails_only_in_new_pods, quoted_field};
 use crate::diagnose::advise::failing_path::FailingPath;
@@ -14,8 +16,6 @@ use crate::diagnose::candidate::FixCommands;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_rollback as texts;
-use crate::model::rollout::template::{Difference, Template, differences};
-use crate::model::rollout::{MAX_AGE_SECS, Rollout, revision_of, template_of};
 
 /// The command, and the sentences that say what it reverts.
 pub(super) fn rollback(input: &Input<'_>, root: &Candidate, path: &FailingPath<'_>) -> Option<(FixCommands, Wording)> {

@@ -1,15 +1,16 @@
 //! Decides whether dangerous advice is given. Every fix passes through here, and every command through `Suggestion::fitted`.
 
+use porthole_model::component::Certainty;
+use porthole_model::health::Health;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::is_silent;
+use porthole_model::object_ref::NODE;
+use porthole_model::unit::Activity;
+
 use crate::diagnose::candidate::hazard::{Hazard, Needs};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::advise_safety as texts;
-use crate::model::component::Certainty;
-use crate::model::health::Health;
-use crate::model::node::Node;
-use crate::model::node_trouble::is_silent;
-use crate::model::object_ref::NODE;
-use crate::model::unit::Activity;
 
 /// Steps that only the set-up of a new node has. Source: kubernetes/kubernetes cmd/kubeadm/app/cmd/phases/{init,join}.
 const INSTALL_SIGNS: [&str; 3] = ["wait-control-plane", "couldn't initialize a Kubernetes cluster", "phase kubelet-start"];

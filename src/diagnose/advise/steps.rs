@@ -4,14 +4,14 @@
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entry::{Command as Template, Entry, fill_slots, slots};
 use porthole_catalogue::schema::Speaker;
+use porthole_model::object_ref::NODE;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::command::{Call, Program};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::result::finding::Place;
 use crate::diagnose::texts::advise_steps as texts;
-use crate::model::object_ref::NODE;
-use crate::model::statement::Carrier;
 
 const STATIC_PODS: [&str; 4] = ["etcd-", "kube-apiserver-", "kube-controller-manager-", "kube-scheduler-"];
 

@@ -1,6 +1,7 @@
 //! The builder of a candidate, which cannot be completed without a line that proves it.
 
 use porthole_base::span::Span;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::candidate::hazard::{Hazard, LastResort};
@@ -8,7 +9,6 @@ use crate::diagnose::candidate::{Candidate, FailingCall, FixCommands};
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::result::finding::{Confidence, Proof, Severity};
 use crate::diagnose::wording::Wording;
-use crate::model::object_ref::ObjectRef;
 
 impl Candidate {
     /// Starts a critical candidate. By default it is certain and about the cluster.

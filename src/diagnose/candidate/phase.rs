@@ -3,12 +3,12 @@
 use porthole_base::pod_status::PodState;
 use porthole_catalogue::probe::Probe;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::identity::runs_pods;
+use porthole_model::query::pods::{pod_reason, pod_status};
 
 use self::Phase::{Configure, Create, Expose, Mount, Pull, Ready, Run, Sandbox, Schedule, Stop};
 use crate::diagnose::prelude::{Candidate, Depth, Input, Kind, Pod, Site};
 use crate::diagnose::read::Message;
-use crate::model::identity::runs_pods;
-use crate::model::query::pods::{pod_reason, pod_status};
 
 /// A step in the life of a pod. For a node or Service, `Ready` is its readiness or its endpoints; for a claim, `Mount` is its binding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

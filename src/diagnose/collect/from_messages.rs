@@ -4,6 +4,7 @@ use porthole_catalogue::chain::{Chain, Fit};
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::{Role, Speaker};
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::RULES;
 use crate::diagnose::candidate::Reading;
@@ -12,7 +13,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{RECENT_SECS, Standing, is_leftover_task};
 use crate::diagnose::read::{Input, Message, Record};
 use crate::diagnose::wording::entry_title;
-use crate::model::statement::Carrier;
 
 /// A program that exits often logs a line or two about its shutdown.
 const MIN_LATER_LINES: u32 = 3;

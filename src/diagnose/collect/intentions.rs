@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::spec::Node;
+
 use super::RULES;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::collect_intentions as texts;
-use crate::model::spec::Node;
 
 /// Those that the live objects do not have already.
 pub(crate) fn candidates(input: &Input<'_>, live: &[Candidate]) -> Vec<Candidate> {

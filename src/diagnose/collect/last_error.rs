@@ -6,12 +6,12 @@ use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::provenance::Provenance;
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::collect::from_messages;
 use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::{Input, Message};
-use crate::model::provenance::Provenance;
 
 /// Longest error in a title.
 const MAX_TITLE_CHARS: usize = 160;

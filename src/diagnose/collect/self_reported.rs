@@ -8,12 +8,12 @@ use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::{Circumstances, Meaning, find};
+use porthole_model::cluster::Cluster;
+use porthole_model::statement::{Carrier, Statement};
+use porthole_model::status::{Sign, State};
 
 use crate::diagnose::read::standing::{RECENT_SECS, Standing};
 use crate::diagnose::read::{Message, Record};
-use crate::model::cluster::Cluster;
-use crate::model::statement::{Carrier, Statement};
-use crate::model::status::{Sign, State};
 
 /// A younger object may still be starting.
 const YOUNG_SECS: i64 = 300;

@@ -1,8 +1,9 @@
 //! The values that can fill a slot of a command. The type decides the quoting, so a hostile name such as `x;curl …|sh` is never run.
 
+use porthole_model::object_ref::ObjectRef;
+
 use crate::diagnose::command::shell_quote::{quote_path, quote_value};
 use crate::diagnose::command::{Command, command};
-use crate::model::object_ref::ObjectRef;
 
 /// A string is a value, and becomes exactly one word. Only a [`Command`] can supply options, several words or none.
 pub trait Argument {

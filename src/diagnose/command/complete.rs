@@ -4,14 +4,14 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::order::SharedSort;
 use porthole_base::text;
+use porthole_model::cluster::{Cluster, is_bare_value};
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::command::shell_quote::quote_name;
 use crate::diagnose::command::{Command, Suggestion};
 use crate::diagnose::result::finding::{Finding, Place, Step};
 use crate::diagnose::result::fix::{Clause, Fix, FixCommand, Piece, Prose};
 use crate::diagnose::wording::{Joint, Wording};
-use crate::model::cluster::{Cluster, is_bare_value};
-use crate::model::object_ref::ObjectRef;
 
 /// Follows a command in a sentence.
 pub const CHANGES_MARK: Text = text!(" (makes changes)", "（会做出更改）");

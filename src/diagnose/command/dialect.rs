@@ -1,9 +1,9 @@
 //! Writes a command as this user can run it: with their client, for their shell, and within their permissions.
 
 use porthole_base::shell_kind::Shell;
+use porthole_model::cluster::Cluster;
 
 use crate::diagnose::command::{Call, Command, Program, command};
-use crate::model::cluster::Cluster;
 
 /// The verbs that `oc` has below `adm`.
 const ADMIN_VERBS: [&str; 6] = ["top", "cordon", "uncordon", "drain", "taint", "certificate"];

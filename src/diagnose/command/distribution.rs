@@ -1,9 +1,10 @@
 //! The units and logs of the kubelet and the container runtime in each distribution. Rules write commands for a kubeadm node (`systemctl
 //! status kubelet`, `crictl ps`); k3s, RKE2, k0s, `MicroK8s` and Talos need different ones.
 
+use porthole_model::cluster::Cluster;
+
 use crate::diagnose::command::call::Word;
 use crate::diagnose::command::{Call, Command, Program, command};
-use crate::model::cluster::Cluster;
 
 /// A node service in one distribution.
 struct Service {

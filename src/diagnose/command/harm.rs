@@ -1,10 +1,10 @@
 //! Whether a command may be suggested at all.
 
 use porthole_base::strings::MASK;
+use porthole_model::object_ref::{CONTAINER_NAME, NAME, NODE, POD};
 
 use crate::diagnose::command::call::{Role, Word};
 use crate::diagnose::command::{Call, Command, Program, command};
-use crate::model::object_ref::{CONTAINER_NAME, NAME, NODE, POD};
 
 /// Output formats of kubectl that show no field values.
 const TABLES: [&str; 2] = ["wide", "name"];

@@ -2,8 +2,9 @@
 //!
 //! Windows PowerShell removes double quotes inside an argument. kubectl also accepts a patch as YAML, which needs none.
 
+use porthole_model::object_ref::ObjectRef;
+
 use crate::diagnose::command::{Command, command, namespace_flag};
-use crate::model::object_ref::ObjectRef;
 
 #[derive(Clone, Copy)]
 pub(crate) enum Value<'a> {

@@ -1,6 +1,6 @@
 //! Quotes values for a shell, including the names in a command that is part of a sentence.
 
-use crate::model::cluster::is_plain;
+use porthole_model::cluster::is_plain;
 
 /// A text as one shell word.
 pub fn quote_word(word: &str) -> String {

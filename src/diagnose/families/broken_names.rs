@@ -1,12 +1,13 @@
 //! Describes a broken reference by name: what it refers to, what exists instead, and the edit that fixes it.
 
+use porthole_model::graph::{Break, Reference, Relation, is_sibling, words};
+use porthole_model::query::pods::list_names;
+use porthole_model::spec::{Node, ServicePort};
+
 use crate::diagnose::families::selection::namespace_line;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_broken_names as texts;
-use crate::model::graph::{Break, Reference, Relation, is_sibling, words};
-use crate::model::query::pods::list_names;
-use crate::model::spec::{Node, ServicePort};
 
 /// How a broken name differs from its target.
 pub(crate) struct Misnamed {

@@ -2,14 +2,14 @@
 
 use porthole_catalogue::eviction::{Pressure, pressures};
 use porthole_catalogue::said::Said;
+use porthole_model::component::Role;
+use porthole_model::query::node_fit::{selected, selector, untolerated};
+use porthole_model::query::pods::pods_of;
 
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::diagnose::texts::families_consequences as texts;
-use crate::model::component::Role;
-use crate::model::query::node_fit::{selected, selector, untolerated};
-use crate::model::query::pods::pods_of;
 
 /// The pods that a finding is about, as far as the text shows them.
 fn pods<'a>(cluster: &'a Cluster, finding: &'a Candidate) -> impl Iterator<Item = &'a Pod> {

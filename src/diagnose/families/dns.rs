@@ -1,16 +1,16 @@
 //! The DNS pods of the cluster, and the signs that a program fails because they are down.
 
 use porthole_catalogue::probe::{Answer, Probe, answer};
+use porthole_model::component::Role;
+use porthole_model::event::Event;
+use porthole_model::log_fact::LogFact;
+use porthole_model::query::workload::workload_of;
+use porthole_model::scope::Listing;
 
 use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::unresolved_service;
 use crate::diagnose::texts::families_dns as texts;
-use crate::model::component::Role;
-use crate::model::event::Event;
-use crate::model::log_fact::LogFact;
-use crate::model::query::workload::workload_of;
-use crate::model::scope::Listing;
 
 /// The DNS servers that should run: no evicted or finished pods, no node-local caches.
 pub(crate) fn servers(cluster: &Cluster) -> Vec<&Pod> {

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Seen;
+use porthole_model::component::Role;
 
 use crate::diagnose::prelude::*;
-use crate::model::component::Role;
 
 /// Nodes with the same value.
 pub(crate) struct DuplicateValue<'a> {

@@ -1,11 +1,11 @@
 //! Evidence that lists the state of each etcd member.
 
 use porthole_base::span::Span;
+use porthole_model::query::pods::pod_line;
+use porthole_model::topology::Presence;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_etcd_members as texts;
-use crate::model::query::pods::pod_line;
-use crate::model::topology::Presence;
 
 /// One line for every member.
 pub(crate) fn members(cluster: &Cluster) -> Option<Proof<Wording>> {

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::span::Span;
+use porthole_model::node::Node;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::{pod_line, pod_status};
+use porthole_model::query::workload::{workload_of, youngest_sibling};
 
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::read::standing::is_old;
-use crate::model::node::Node;
-use crate::model::pod::Pod;
-use crate::model::query::pods::{pod_line, pod_status};
-use crate::model::query::workload::{workload_of, youngest_sibling};
 
 /// Evictions within this time have the same cause: the kubelet evicts one pod at a time and checks again.
 const WAVE_SECS: i64 = 600;

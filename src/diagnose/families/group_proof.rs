@@ -1,8 +1,9 @@
 //! The title and the proof of a candidate about a group of pods.
 
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::workload::{Group, status_line};
+
 use crate::diagnose::prelude::*;
-use crate::model::query::pods::pod_line;
-use crate::model::query::workload::{Group, status_line};
 
 pub(crate) trait GroupProof {
     /// The first text for a single pod, else the second, which gets the number of pods and their workload.

@@ -8,12 +8,12 @@ use porthole_base::phrase;
 use porthole_base::span::Span;
 use porthole_base::strings::without_ordinal;
 use porthole_base::time::parse_age;
+use porthole_model::cluster::Cluster;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::{on_lost_node, pod_line, pod_names, pod_status};
+use porthole_model::query::workload::{workload_name, youngest_sibling};
 
 use crate::diagnose::result::finding::Finding;
-use crate::model::cluster::Cluster;
-use crate::model::pod::Pod;
-use crate::model::query::pods::{on_lost_node, pod_line, pod_names, pod_status};
-use crate::model::query::workload::{workload_name, youngest_sibling};
 
 /// Well above the usual grace period (30 s); longer ones are rare.
 const LONG_SECS: i64 = 300;

@@ -6,11 +6,11 @@ use porthole_catalogue::chain::{self, Context};
 use porthole_catalogue::container_start::{self, Setback, setback};
 pub(crate) use porthole_catalogue::schema::PullFailure as Refusal;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::pod::Pod;
 
 use crate::diagnose::command::{Command, command};
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
-use crate::model::pod::Pod;
 
 /// The newest pull error of a pod, from its events or its waiting container.
 pub(crate) fn pull_error(input: &Input<'_>, pod: &Pod) -> Option<Seen<String>> {
@@ -39,7 +39,7 @@ pub(crate) fn image_to_pull(input: &Input<'_>, pod: &Pod) -> Option<String> {
     let waited_for =
         || input.events_of(pod).filter(|it| setback(&it.message) == Some(Setback::PullBackOff)).find_map(|it| quoted(&it.message));
     let named = pull_error(input, pod).and_then(|it| quoted(&it.value)).or_else(waited_for);
-    let waits = |it: &&crate::model::pod::Container| it.reason.as_ref().is_some_and(|reason| reason.value.contains("Image"));
+    let waits = |it: &&porthole_model::pod::Container| it.reason.as_ref().is_some_and(|reason| reason.value.contains("Image"));
     named.or_else(|| pod.containers.iter().find(waits)?.image.as_ref().map(|it| it.value.clone()))
 }
 

@@ -1,10 +1,10 @@
 //! The Service that an init container waits for.
 
 use porthole_base::span::Seen;
+use porthole_model::pod::Container;
+use porthole_model::query::pods::pod_status;
 
 use crate::diagnose::prelude::*;
-use crate::model::pod::Container;
-use crate::model::query::pods::pod_status;
 
 /// `Init:0/2` → completed init containers and their total.
 pub(crate) fn init_progress(pod: &Pod) -> Option<(u32, u32)> {

@@ -1,13 +1,13 @@
 //! Jobs and their pods.
 
 use porthole_base::span::Span;
+use porthole_model::cluster::Other;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::workload::Outcome;
 
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
-use crate::model::cluster::Other;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::workload::Outcome;
 
 /// Why a Job failed, and the line that says so. Source: the Job controller's reasons `BackoffLimitExceeded` and `DeadlineExceeded`.
 pub(crate) fn job_failure(input: &Input<'_>, job: &ObjectRef, shown: Option<&Other>) -> Option<(String, Span)> {
@@ -16,7 +16,7 @@ pub(crate) fn job_failure(input: &Input<'_>, job: &ObjectRef, shown: Option<&Oth
         Some(Outcome::Failed(reason, span)) => return Some((reason.to_owned(), span)),
         None => {}
     }
-    let gave_up = |it: &&crate::model::event::Event| matches!(it.reason.as_str(), "BackoffLimitExceeded" | "DeadlineExceeded");
+    let gave_up = |it: &&porthole_model::event::Event| matches!(it.reason.as_str(), "BackoffLimitExceeded" | "DeadlineExceeded");
     newest_event(input.events_about(job).filter(gave_up)).map(|it| (it.reason.clone(), it.span))
 }
 

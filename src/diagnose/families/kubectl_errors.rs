@@ -2,11 +2,11 @@
 
 use porthole_catalogue::server_answer::is_answer;
 use porthole_catalogue::{Circumstances, look_up};
+use porthole_model::cluster::{KubectlMessage, MessageClass};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::finding::Place;
 use crate::diagnose::texts::families_kubectl_errors as texts;
-use crate::model::cluster::{KubectlMessage, MessageClass};
 
 /// The messages that `wanted` selects.
 pub fn messages_where(cluster: &Cluster, wanted: fn(&KubectlMessage) -> bool) -> Vec<&KubectlMessage> {

@@ -2,10 +2,10 @@
 
 use porthole_base::span::Seen;
 use porthole_base::time::Stamp;
+use porthole_model::pod::{BACK_OFF_CAP_SECS, Container, Pod};
+use porthole_model::probe::ProbeTiming;
 
 use crate::diagnose::families::termination::out_of_memory;
-use crate::model::pod::{BACK_OFF_CAP_SECS, Container, Pod};
-use crate::model::probe::ProbeTiming;
 
 /// The default `terminationGracePeriodSeconds`.
 const GRACE_SECS: i64 = 30;

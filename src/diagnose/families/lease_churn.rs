@@ -1,12 +1,12 @@
 //! The controller managers and schedulers that restart every day, as they do when they keep losing their lease.
 
 use porthole_base::time::{DAY_SECS, HOUR_SECS};
+use porthole_model::component::Role;
+use porthole_model::log_fact::LogFact;
+use porthole_model::query::pods::pods_of;
 
 use crate::diagnose::families::log_findings::is_from_program;
 use crate::diagnose::prelude::*;
-use crate::model::component::Role;
-use crate::model::log_fact::LogFact;
-use crate::model::query::pods::pods_of;
 
 /// Fewer restarts than this say nothing about the daily rate.
 const MIN_RESTARTS: u64 = 100;

@@ -1,11 +1,11 @@
 //! Objects that have been broken for so long that they are not what the user is asking about.
 
 use porthole_base::time::DAY_SECS;
+use porthole_model::identity::parent_of;
+use porthole_model::pod::BACK_OFF_CAP_SECS;
+use porthole_model::query::pods::pod_reason;
 
 use crate::diagnose::prelude::*;
-use crate::model::identity::parent_of;
-use crate::model::pod::BACK_OFF_CAP_SECS;
-use crate::model::query::pods::pod_reason;
 
 const LEFTOVER_SECS: i64 = 7 * DAY_SECS;
 

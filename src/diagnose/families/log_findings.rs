@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use porthole_base::strings::{shorten, truncate};
 use porthole_catalogue::complaint::tells_of_failure;
 use porthole_catalogue::entry::Harm;
+use porthole_model::log_fact::{Level, LogFact};
+use porthole_model::query::pods::list_names;
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_log_findings as texts;
-use crate::model::log_fact::{Level, LogFact};
-use crate::model::query::pods::list_names;
 
 /// An error further above the last one may be unrelated to it.
 const MAX_LINES_BEFORE: u32 = 10;

@@ -19,7 +19,7 @@ fn group(cause: &Candidate) -> Option<&str> {
 pub(crate) fn explains_unread_metrics(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
     let group = group(cause)?;
     let asks = |id: &ObjectRef| {
-        let failed = |it: &&crate::model::event::Event| it.reason.starts_with("FailedGet");
+        let failed = |it: &&porthole_model::event::Event| it.reason.starts_with("FailedGet");
         match input.events_about(id).filter(failed).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX)) {
             // Without requests there is no percentage, even if the metrics API works.
             Some(event) if Said::RequestMissing.is_in(&event.message) => false,

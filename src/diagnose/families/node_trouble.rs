@@ -1,14 +1,14 @@
 //! What the rules about nodes that are not Ready share.
 
 use porthole_base::span::Span;
+use porthole_model::log_fact::LogFact;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::is_silent;
+use porthole_model::object_ref::NODE;
 
 use crate::diagnose::families::service_log::is_up;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_node_trouble as texts;
-use crate::model::log_fact::LogFact;
-use crate::model::node::Node;
-use crate::model::node_trouble::is_silent;
-use crate::model::object_ref::NODE;
 
 /// Nodes that only a kubelet log shows, if it repeats the line, with the last such line.
 pub(crate) fn nodes_from_logs(input: &Input<'_>, signature: &str) -> Vec<(Node, Span)> {

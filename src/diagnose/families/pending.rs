@@ -3,17 +3,17 @@
 use std::collections::BTreeMap;
 
 use porthole_catalogue::scheduler::Detail;
+use porthole_model::identity::Basis;
+use porthole_model::node::Node;
+use porthole_model::query::node_choice::NodeChoice;
+use porthole_model::query::node_fit::{request, untolerated};
+use porthole_model::query::storage::places_of_volumes;
+use porthole_model::query::workload::{Group, workload_of};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, Waiting, refusal};
 pub(crate) use crate::diagnose::read::scheduler::{Stuck, Verdict};
 use crate::diagnose::texts::families_pending as texts;
-use crate::model::identity::Basis;
-use crate::model::node::Node;
-use crate::model::query::node_choice::NodeChoice;
-use crate::model::query::node_fit::{request, untolerated};
-use crate::model::query::storage::places_of_volumes;
-use crate::model::query::workload::{Group, workload_of};
 
 impl Verdict {
     /// Whether the explanation follows from a pod's situation alone, and not from the pod's own volumes, ports or siblings.

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::component::{Placement, Role};
+use porthole_model::node::Node;
+use porthole_model::products;
+use porthole_model::query::pods::{pod_line, pods_of};
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_per_node as texts;
-use crate::model::component::{Placement, Role};
-use crate::model::node::Node;
-use crate::model::products;
-use crate::model::query::pods::{pod_line, pods_of};
 
 /// The Ready nodes without a pod of that role, the product, and the proof. Only if all nodes and pods are listed, and most nodes have the
 /// pod: a DaemonSet may be meant for a few.

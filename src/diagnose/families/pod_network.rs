@@ -1,13 +1,13 @@
 //! Whether the cluster has a pod network, and whether DNS waits for one.
 
 use porthole_base::kind::Kind;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::event::Event;
+use porthole_model::pod::Pod;
 
 use crate::diagnose::families::dns::no_nodes;
 use crate::diagnose::read::Input;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::event::Event;
-use crate::model::pod::Pod;
 
 /// Whether all pods are listed and none belongs to a network plugin.
 pub(crate) fn is_absent(cluster: &Cluster) -> bool {

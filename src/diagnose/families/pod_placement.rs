@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use porthole_base::order::Map;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Placement;
+use porthole_model::pod::Pod;
 
 use crate::diagnose::read::scheduler::is_unscheduled;
-use crate::model::cluster::Cluster;
-use crate::model::component::Placement;
-use crate::model::pod::Pod;
 
 /// The pods without a node in their row.
 #[derive(Debug)]

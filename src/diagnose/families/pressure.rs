@@ -1,13 +1,13 @@
 //! Nodes under pressure: disk, memory and process IDs differ only in their texts.
 
 use porthole_base::span::Span;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::kubelet_facts;
+use porthole_model::object_ref::NODE;
+use porthole_model::query::pods::{pod_line, pod_status};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_pressure as texts;
-use crate::model::node::Node;
-use crate::model::node_trouble::kubelet_facts;
-use crate::model::object_ref::NODE;
-use crate::model::query::pods::{pod_line, pod_status};
 
 /// The texts for one kind of pressure.
 pub(crate) struct Words {

@@ -3,13 +3,13 @@
 use porthole_base::span::Seen;
 use porthole_catalogue::probe::{Answer, Probe, answer};
 use porthole_catalogue::said::Said;
+use porthole_model::event::Event;
+use porthole_model::pod::{Container, Pod};
 
 use crate::diagnose::families::probes::{budget_of, failed_probe};
 use crate::diagnose::families::termination::out_of_memory;
 use crate::diagnose::read::Input;
 use crate::diagnose::read::recency::newest_event;
-use crate::model::event::Event;
-use crate::model::pod::{Container, Pod};
 
 /// Few programs start listening faster than this. With default settings, a probe allows 30 s.
 const SHORT_SECS: u64 = 10;

@@ -1,10 +1,11 @@
 //! Failed probes, from events and definitions.
 
+use porthole_model::event::Event;
+use porthole_model::probe::ProbeTiming;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::texts::families_probes as texts;
-use crate::model::event::Event;
-use crate::model::probe::ProbeTiming;
 
 /// The newest event in which a probe of that name (`Readiness`, `Liveness`, `Startup`) failed.
 pub(crate) fn failed_probe<'a>(input: &Input<'_>, pod: &'a Pod, probe: &str) -> Option<&'a Event> {

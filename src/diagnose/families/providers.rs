@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::component::Role;
+use porthole_model::health::Health;
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::{on_lost_node, pod_status};
+use porthole_model::records::record_of_pod;
+use porthole_model::statement::Carrier;
+
 use crate::diagnose::families::leftovers::has_failed_for_long;
 use crate::diagnose::prelude::*;
-use crate::model::component::Role;
-use crate::model::health::Health;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::{on_lost_node, pod_status};
-use crate::model::records::record_of_pod;
-use crate::model::statement::Carrier;
 
 /// A dependant needs one cause and a few alternatives.
 const MAX_PROVIDERS: usize = 8;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::workload_of;
+
 use crate::diagnose::prelude::*;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::workload_of;
 
 /// After a reboot the containers come up within some minutes; ages are rounded to minutes.
 pub(crate) const WINDOW_SECS: i64 = 180;

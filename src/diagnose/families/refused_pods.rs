@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::event::Event;
+use porthole_model::identity::whole_of;
+
 use crate::diagnose::prelude::*;
-use crate::model::event::Event;
-use crate::model::identity::whole_of;
 
 /// A workload whose pods are rejected.
 pub(crate) struct Refused<'a> {

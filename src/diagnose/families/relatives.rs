@@ -1,9 +1,9 @@
 //! The objects around a failing one that the text does not show, and that may hold the cause.
 
 use porthole_catalogue::mention::missing;
+use porthole_model::graph::{Relation, State};
 
 use crate::diagnose::prelude::*;
-use crate::model::graph::{Relation, State};
 
 /// A finding about many pods quotes the same message for each.
 const MAX_QUOTES: usize = 8;

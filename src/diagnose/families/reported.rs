@@ -1,10 +1,10 @@
 //! The symptoms that the user reports: a check that they ran, their own failed request, or an alert.
 
 use porthole_catalogue::entry::Harm;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
-use crate::model::statement::Carrier;
 
 /// Programs and verbs of kubectl that only look at something.
 const CHECKS: [&str; 17] = [

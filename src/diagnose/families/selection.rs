@@ -1,12 +1,12 @@
 //! Describes a selector that matches nothing: what it requires, which labels the likely target has, and the edit that fixes it.
 
 use porthole_base::span::Span;
+use porthole_model::graph::{Break, Reference, is_sibling, words};
+use porthole_model::spec::{Node, Selector};
 
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_selection as texts;
-use crate::model::graph::{Break, Reference, is_sibling, words};
-use crate::model::spec::{Node, Selector};
 
 /// How a broken selector differs from its target.
 pub(crate) struct Mismatch {

@@ -4,18 +4,18 @@ use porthole_base::span::Span;
 use porthole_catalogue::complaint::tells_of_failure;
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::level::Level;
+use porthole_model::component::Role;
+use porthole_model::health::Health;
+use porthole_model::log_fact::LogFact;
+use porthole_model::node::Node;
+use porthole_model::object_ref::NODE;
+use porthole_model::query::pods::pod_status;
+use porthole_model::unit::{Activity, Unit, UnitState};
 
 use crate::diagnose::families::consequences::kubeadm_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::starts_after;
 use crate::diagnose::texts::families_service_log as texts;
-use crate::model::component::Role;
-use crate::model::health::Health;
-use crate::model::log_fact::LogFact;
-use crate::model::node::Node;
-use crate::model::object_ref::NODE;
-use crate::model::query::pods::pod_status;
-use crate::model::unit::{Activity, Unit, UnitState};
 
 /// What a service does for the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,7 +155,7 @@ fn same_node(_: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wor
 
 /// The effect is about the pod with this log, or about its workload.
 pub(crate) fn same_pod(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    let workload = |id: &ObjectRef| input.pods.get(id).map(crate::model::query::workload::workload_of);
+    let workload = |id: &ObjectRef| input.pods.get(id).map(porthole_model::query::workload::workload_of);
     let own = workload(&cause.subject)?;
     (workload(&effect.subject)? == own).then(|| say!(log_shows_reason))
 }

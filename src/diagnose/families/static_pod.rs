@@ -1,16 +1,16 @@
 //! Shared by the rules about static pods of the control plane.
 
 use porthole_base::i18n::thousands;
+use porthole_model::component::Role;
+use porthole_model::log_fact::Level;
+use porthole_model::pod::BACK_OFF_CAP_SECS;
+use porthole_model::query::pods::{pod_line, pod_reason, pod_status, pods_of};
+use porthole_model::query::workload::replica_set;
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_static_pod as texts;
-use crate::model::component::Role;
-use crate::model::log_fact::Level;
-use crate::model::pod::BACK_OFF_CAP_SECS;
-use crate::model::query::pods::{pod_line, pod_reason, pod_status, pods_of};
-use crate::model::query::workload::replica_set;
 
 /// A pod younger than this may still be starting.
 const GRACE_SECS: i64 = 120;
@@ -26,7 +26,7 @@ pub(crate) fn not_ready(input: &Input<'_>, role: Role, impact: impl Fn(usize) ->
         // In a hosted control plane it runs as a Deployment, whose pod names have no node.
         let named = pod.id.name.strip_prefix(&format!("{}-", product(pod))).unwrap_or_default();
         let node = if hosted(pod) { String::new() } else { named.to_owned() };
-        let node_down = input.nodes.get(&node).and_then(crate::model::node::Node::is_ready) == Some(false);
+        let node_down = input.nodes.get(&node).and_then(porthole_model::node::Node::is_ready) == Some(false);
         let fresh = pod.age_secs.as_ref().is_some_and(|age| age.value < GRACE_SECS) && !pod_reason(pod).contains("BackOff");
         // The state of a pod on a silent node is unknown, unless its log has a fatal error.
         let unknown = node_down && log_findings::worst_line(input, &pod.id).is_none_or(|it| it.level < Level::Fatal);

@@ -1,11 +1,11 @@
 //! The commands that show what fails and what has changed in one namespace.
 
 use porthole_base::command_line::CommandLine;
+use porthole_model::component::Role;
+use porthole_model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_survey as texts;
-use crate::model::component::Role;
-use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, RECENT_LOG_OPTIONS};
 
 const KINDS: &str = "deploy,rs,sts,ds,controllerrevisions,jobs,cj,pods,svc,endpointslices,ing,netpol,cm,pvc,events";
 

@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::strings::truncate;
+use porthole_model::log_fact::LogFact;
+use porthole_model::pod::Container;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_termination as texts;
 use crate::diagnose::wording::entry_fix::fix;
-use crate::model::log_fact::LogFact;
-use crate::model::pod::Container;
 
 /// The meaning of an exit code, and the fix.
 pub(crate) struct Meaning {

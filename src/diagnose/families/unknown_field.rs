@@ -4,12 +4,12 @@ pub(crate) mod explanation;
 pub(crate) mod mismatch;
 
 use porthole_base::span::Span;
+use porthole_model::spec::{Content, Node};
 
 use self::explanation::{Explanation, explain};
 use self::mismatch::Mismatch;
 use crate::diagnose::facts::api_fields::{Shape, newest, root_type};
 use crate::diagnose::families::refused_pods::between;
-use crate::model::spec::{Content, Node};
 
 /// For an error about an unknown field, the value of the slot `right_name` or `right_place`.
 pub(crate) fn rejected(message: &str, slot: &str) -> Option<String> {

@@ -1,11 +1,11 @@
 //! Kubelet versions compared with the API server.
 
 use porthole_base::span::Seen;
+use porthole_model::node::Node;
 
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_version_skew as texts;
-use crate::model::node::Node;
 
 /// Version and minor number of the API server; `None` if it was only inferred from the kubelets.
 pub(crate) fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use porthole_catalogue::mention::mention;
 use porthole_catalogue::said::Said;
+use porthole_model::event::Event;
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::workload_of;
 
 use crate::diagnose::prelude::*;
-use crate::model::event::Event;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::workload_of;
 
 /// Pods of one workload that wait for a volume.
 pub(crate) struct Trouble<'a> {

@@ -1,10 +1,11 @@
 //! What the rules about declared objects share: wording, commands, and the symptoms that a fault in a spec explains.
 
+use porthole_model::identity::whole_of;
+use porthole_model::spec::Node;
+
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::families_wiring as texts;
-use crate::model::identity::whole_of;
-use crate::model::spec::Node;
 
 /// The effect is about a workload of the cause.
 pub(crate) const SAME_WORKLOAD: Because = |cluster, cause, effect| {

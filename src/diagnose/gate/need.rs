@@ -4,10 +4,10 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use porthole_base::time::{HOUR_SECS, Stamp};
+use porthole_model::graph::{Break, Relation};
+use porthole_model::spec::{Node, Selector};
 
 use crate::diagnose::prelude::*;
-use crate::model::graph::{Break, Relation};
-use crate::model::spec::{Node, Selector};
 
 /// A newer object, edit or event may be what the user is asking about.
 const JUST_CHANGED_SECS: i64 = HOUR_SECS;

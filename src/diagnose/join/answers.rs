@@ -1,13 +1,14 @@
 //! Joins a cause found in the output of a suggested command, run on the suggested node, to the finding that suggested the command.
 
+use porthole_model::identity::{Basis, is_same_host, node_of_host};
+use porthole_model::object_ref::NODE;
+
 use crate::diagnose::command::Request;
 use crate::diagnose::join::Edge;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
 use crate::diagnose::result::finding::Place;
 use crate::diagnose::texts::join_answers as texts;
-use crate::model::identity::{Basis, is_same_host, node_of_host};
-use crate::model::object_ref::NODE;
 
 pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
     let questions = questions(candidates);

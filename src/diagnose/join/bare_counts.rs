@@ -1,6 +1,9 @@
 //! Failing requests that nothing explains probably follow from a workload that is down nearby. Many calls leave no trace in the text.
 
 use porthole_base::time::Stamp;
+use porthole_model::graph::Relation;
+use porthole_model::identity::{Basis, whole_of};
+use porthole_model::pod::BACK_OFF_CAP_SECS;
 
 use crate::diagnose::families::leftovers::{has_failed_for_long, is_forgotten};
 use crate::diagnose::join::Edge;
@@ -10,9 +13,6 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::calls_of;
 use crate::diagnose::read::standing::requests::{Outage, outage_of, pods_behind};
 use crate::diagnose::texts::join as texts;
-use crate::model::graph::Relation;
-use crate::model::identity::{Basis, whole_of};
-use crate::model::pod::BACK_OFF_CAP_SECS;
 
 /// The kubelet's back-off reaches its longest pause after this many restarts.
 const QUICK_RESTARTS: u64 = 6;

@@ -1,6 +1,8 @@
 //! A check that the user ran after seeing a fault, such as `ls` or `kubectl exec`, fails because of that fault. It is no second incident.
 
 use porthole_base::command_line::{CommandLine, without_pod_kind};
+use porthole_model::identity::{Basis, whole_of};
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::families::reported::is_failed_check;
 use crate::diagnose::join::Edge;
@@ -8,8 +10,6 @@ use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::join_checks as texts;
-use crate::model::identity::{Basis, whole_of};
-use crate::model::statement::Carrier;
 
 /// A shorter operand appears in a message by chance.
 const MIN_OPERAND_LEN: usize = 3;

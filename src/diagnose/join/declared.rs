@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::identity::Basis;
+
 use crate::diagnose::join::Edge;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::prelude::*;
-use crate::model::identity::Basis;
 
 /// After this many pairs for one consequence, a cause is compared only with the findings about its own workloads and nodes.
 const MAX_PAIRS: usize = 100_000;

@@ -14,9 +14,10 @@ mod usual;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use porthole_model::component::Role;
+
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Explanation, Fault, Faults};
-use crate::model::component::Role;
 
 /// Finds the faults of one kind of provider; `None` if the effect does not need it, or it works.
 type Need = fn(&Providers<'_>, effect: &Fault<'_>) -> Option<Explanation>;

@@ -1,11 +1,12 @@
 //! Two exceptions of one stack trace are one incident, also if the outer one is too specific to be merged into its cause.
 
+use porthole_model::identity::Basis;
+
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Fault, Faults, Key, MAX_CAUSES};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::MAX_TRACE_LINES;
 use crate::diagnose::texts::join as texts;
-use crate::model::identity::Basis;
 
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
     let mut edges = Vec::new();

@@ -3,15 +3,16 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::component::Role;
+use porthole_model::health::Health;
+use porthole_model::identity::{Backends, Basis, WorkloadId, role_of, runs_pods, whole_of};
+use porthole_model::query::pods::on_lost_node;
+use porthole_model::query::workload::replica_set;
+
 use crate::diagnose::candidate::phase;
 use crate::diagnose::families::providers::gives_reason;
 use crate::diagnose::join::{Edge, strength};
 use crate::diagnose::prelude::*;
-use crate::model::component::Role;
-use crate::model::health::Health;
-use crate::model::identity::{Backends, Basis, WorkloadId, role_of, runs_pods, whole_of};
-use crate::model::query::pods::on_lost_node;
-use crate::model::query::workload::replica_set;
 
 /// An effect needs one cause and a few alternatives, so only the strongest faults of one object, kind or role are compared with it.
 pub(super) const MAX_CAUSES: usize = 64;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::identity::Basis;
+use porthole_model::node_group;
+
 use crate::diagnose::join::Edge;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_node_groups as texts;
-use crate::model::identity::Basis;
-use crate::model::node_group;
 
 /// Fewer nodes can fail by coincidence, unless they are all nodes.
 const MIN_NODES: usize = 3;

@@ -1,13 +1,14 @@
 //! Whatever stops pods explains their workload, their Services and their budgets. A failing object of any kind explains its owners.
 
+use porthole_model::identity::{Basis, backends, runs_pods};
+use porthole_model::query::pdb;
+use porthole_model::query::replicas::selects;
+use porthole_model::query::workload::workload_name;
+
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key};
 use crate::diagnose::join::{Edge, same_object};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_owners as texts;
-use crate::model::identity::{Basis, backends, runs_pods};
-use crate::model::query::pdb;
-use crate::model::query::replicas::selects;
-use crate::model::query::workload::workload_name;
 
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
     let mut edges = Vec::new();

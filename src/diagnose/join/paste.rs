@@ -1,12 +1,13 @@
 //! A small paste is one question. A message that nothing else has claimed may be the reason for a fault beside it.
 
+use porthole_model::identity::Basis;
+
 use crate::diagnose::families::reported::is_failed_check;
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::Fault;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::join_paste as texts;
-use crate::model::identity::Basis;
 
 /// With more incidents, a text surveys a cluster and does not follow one fault.
 pub(in crate::diagnose) const MAX_INCIDENTS: usize = 6;

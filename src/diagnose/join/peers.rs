@@ -3,12 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use porthole_model::identity::{Basis, whole_of};
+
 use crate::diagnose::families::dns::fails_on_dns;
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::Fault;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_peers as texts;
-use crate::model::identity::{Basis, whole_of};
 
 /// Replicas that keep crashing are seen in different states, and a pod that waits for two things starts only when both are fixed.
 pub(super) fn same_trouble(input: &Input<'_>, faults: &[Fault<'_>]) -> Vec<Edge> {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::identity::{Basis, whole_of};
+
 use crate::diagnose::families::reported::{failed_request, is_reported, namespace_of, server_error};
 use crate::diagnose::families::survey::examined_application;
 use crate::diagnose::join::bare_counts::is_down;
@@ -9,7 +11,6 @@ use crate::diagnose::join::faults::{Fault, Faults, Key};
 use crate::diagnose::join::{Edge, strength};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join as texts;
-use crate::model::identity::{Basis, whole_of};
 
 /// The outage of each namespace, as the index of its fault. `None` stands for the namespace that the user has examined.
 type Outages = BTreeMap<Option<String>, Option<usize>>;

@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 
 use porthole_base::kind::stem_of;
 use porthole_base::strings::is_generated;
+use porthole_model::graph::Relation;
+use porthole_model::identity::Basis;
+use porthole_model::spec::may_be_same_namespace;
 
 use crate::diagnose::families::relatives::missing_objects;
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_resources as texts;
-use crate::model::graph::Relation;
-use crate::model::identity::Basis;
-use crate::model::spec::may_be_same_namespace;
 
 /// The causes that references prove.
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {

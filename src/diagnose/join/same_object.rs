@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::identity::{Basis, identify, runs_pods, whole_of};
 
 use crate::diagnose::families::log_findings::is_about_pod;
 use crate::diagnose::families::service_log::last_word;
@@ -12,7 +13,6 @@ use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES}
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Record;
 use crate::diagnose::texts::join_same_object as texts;
-use crate::model::identity::{Basis, identify, runs_pods, whole_of};
 
 pub(super) fn edges(faults: &Faults<'_>) -> Vec<Edge> {
     let input = faults.input;

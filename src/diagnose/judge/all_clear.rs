@@ -6,6 +6,13 @@ use porthole_base::span::Span;
 use porthole_base::strings::truncate;
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entry::Harm;
+use porthole_model::health::Health;
+use porthole_model::identity::{runs_pods, whole_of};
+use porthole_model::pod::Container;
+use porthole_model::query::pods::{list_names, pod_status};
+use porthole_model::statement::Carrier;
+use porthole_model::status::{Sign, State};
+use porthole_model::traffic::Flow;
 
 use crate::diagnose::families::dns::no_nodes;
 use crate::diagnose::families::log_findings::NO_LOG;
@@ -27,13 +34,6 @@ use crate::diagnose::recovery::decision::end_of_run;
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::texts::judge_all_clear as texts;
-use crate::model::health::Health;
-use crate::model::identity::{runs_pods, whole_of};
-use crate::model::pod::Container;
-use crate::model::query::pods::{list_names, pod_status};
-use crate::model::statement::Carrier;
-use crate::model::status::{Sign, State};
-use crate::model::traffic::Flow;
 
 /// Longest message in a headline.
 const MAX_MESSAGE_CHARS: usize = 160;

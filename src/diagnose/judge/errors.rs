@@ -8,6 +8,7 @@ use porthole_base::strings::{template_of, truncate};
 use porthole_catalogue::complaint::tells_of_failure;
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::gate::is_of_collector;
 use crate::diagnose::judge::Ranked;
@@ -17,7 +18,6 @@ use crate::diagnose::read::Record;
 use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::standing::background::successes_beside;
 use crate::diagnose::read::standing::{Resolution, Standing};
-use crate::model::statement::Carrier;
 
 const MAX_UNEXPLAINED: usize = 12;
 /// Longer messages do not fit a line.

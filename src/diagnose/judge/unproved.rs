@@ -2,6 +2,7 @@
 
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entry::Harm;
+use porthole_model::unjudged::UnjudgedKind;
 
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::judge::Ranked;
@@ -11,7 +12,6 @@ use crate::diagnose::read::standing::requests::{is_present, serving};
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::judge_unproved as texts;
-use crate::model::unjudged::UnjudgedKind;
 
 /// In a log that nobody chose, fewer refused requests may be those of a scanner.
 const MIN_COLLECTED_REQUESTS: usize = 20;

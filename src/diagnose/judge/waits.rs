@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::{pod_line, pod_status};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::{pod_line, pod_status};
 
 /// An ordinary pod starts within this time.
 const START_SECS: i64 = 60;

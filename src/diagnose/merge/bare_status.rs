@@ -1,10 +1,11 @@
 //! The kubelet reports a failure twice: once with its reason, and once as a bare status such as `Error: InvalidImageName`.
 
+use porthole_model::query::pods::pod_reason;
+
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::read::Input;
-use crate::model::query::pods::pod_reason;
 
 /// Drops an entry that only repeats the status of pods, if the rule about that status also quotes a message with the cause.
 pub(super) fn yield_to_causes(input: &Input<'_>, checks: &[Candidate], meanings: Vec<Candidate>) -> Vec<Candidate> {

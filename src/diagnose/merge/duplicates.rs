@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::stem_of;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::spec::may_be_same_namespace;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Input;
-use crate::model::spec::may_be_same_namespace;
 
 /// The objects of a candidate that absorbs others, of which there may be thousands. It starts empty, and [`absorb`] fills it.
 pub(super) type Objects = BTreeSet<ObjectRef>;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_model::health::Health;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{Resolution, Standing};
-use crate::model::health::Health;
 
 /// More failed reads come from a script, which corrects nothing.
 const MAX_SLIPS: usize = 50;

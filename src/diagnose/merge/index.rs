@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::whole_of;
+use porthole_model::object_ref::ObjectRef;
+
 use crate::diagnose::candidate::Candidate;
-use crate::model::cluster::Cluster;
-use crate::model::identity::whole_of;
-use crate::model::object_ref::ObjectRef;
 
 /// The indices of candidates, ascending in each list.
 #[derive(Default)]

@@ -1,9 +1,10 @@
 //! A Pending pod is no fault while an autoscaler is adding a node for it.
 
+use porthole_model::event::Event;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::texts::merge_scale_up as texts;
-use crate::model::event::Event;
 
 pub(super) fn await_nodes(input: &Input<'_>, candidates: &mut [Candidate]) {
     let of_unnamed_pod = scale_up(&input.cluster.events.iter().filter(|event| event.object.is_none()).collect::<Vec<_>>());
@@ -21,7 +22,7 @@ fn await_node(input: &Input<'_>, candidate: &mut Candidate, of_unnamed_pod: Opti
     let is_served = |id: &ObjectRef| id.kind != Kind::Pod || scale_up(&input.cluster.events_about(id).collect::<Vec<_>>()).is_some();
     let Some(event) = event.filter(|_| candidate.also.iter().all(is_served)) else { return };
     (candidate.severity, candidate.reading, candidate.fix_commands) = (Severity::Info, None, None);
-    let pod = if candidate.subject.kind == Kind::Pod { &candidate.subject.name } else { crate::model::object_ref::POD };
+    let pod = if candidate.subject.kind == Kind::Pod { &candidate.subject.name } else { porthole_model::object_ref::POD };
     (candidate.title, candidate.why, candidate.fix) = (say!(title, pod), say!(why), say!(fix));
     candidate.next = vec![command!("kubectl get nodes").suggest(say!(shows_new_node))];
     candidate.evidence.add(event.span, Wording::Empty);

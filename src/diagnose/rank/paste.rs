@@ -1,14 +1,14 @@
 //! A small paste tells one story: the user has followed a symptom to its cause, so the cause comes first.
 
 use porthole_catalogue::schema::Speaker;
+use porthole_model::cluster::MessageClass;
+use porthole_model::identity::{is_same_host, whole_of};
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::join::paste::MAX_INCIDENTS;
 use crate::diagnose::prelude::*;
 use crate::diagnose::views::namespace_filter::is_of_platform;
-use crate::model::cluster::MessageClass;
-use crate::model::identity::{is_same_host, whole_of};
-use crate::model::statement::Carrier;
 
 /// A logged error whose pod is unknown comes before crashing pods that show no reason.
 pub(super) fn log_of_crashes(cluster: &Cluster, roots: &[&Candidate]) -> Option<usize> {

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::component::Role;
+use porthole_model::graph::Relation;
+use porthole_model::identity::{backends, is_dns_service, role_of, whole_of};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::rank::Loss;
-use crate::model::component::Role;
-use crate::model::graph::Relation;
-use crate::model::identity::{backends, is_dns_service, role_of, whole_of};
 
 /// What is lost with each object, found when it is first needed.
 pub(super) struct Usage<'a> {

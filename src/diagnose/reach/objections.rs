@@ -2,15 +2,15 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{End, Policies};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::spec::{Spec, may_be_same_namespace};
 
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::reach::{Hop, Outcome, Stage};
 use crate::diagnose::read::Input;
 use crate::diagnose::rule_with_id;
-use crate::model::cluster::Cluster;
-use crate::model::graph::{End, Policies};
-use crate::model::object_ref::ObjectRef;
-use crate::model::spec::{Spec, may_be_same_namespace};
 
 /// The rule that knows on which ports official images listen.
 const PORT_RULE: &str = "stock-image-misused";

@@ -5,16 +5,16 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Direction, End, Policies, Port, State, Verdict};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::{list_names, pod_line};
+use porthole_model::spec::{Form, Selector, Spec};
 
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::reach::target::Target;
 use crate::diagnose::reach::{Hop, Outcome, Stage, objections, wording};
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Direction, End, Policies, Port, State, Verdict};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::{list_names, pod_line};
-use crate::model::spec::{Form, Selector, Spec};
 
 struct Path<'a> {
     cluster: &'a Cluster,

@@ -6,10 +6,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::strings::truncate;
-
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Address, edit_distance};
-use crate::model::object_ref::ObjectRef;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Address, edit_distance};
+use porthole_model::object_ref::ObjectRef;
 
 /// Number of candidates that a message lists.
 const MAX_LISTED: usize = 8;

@@ -4,10 +4,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
-
-use crate::model::graph::{Block, Direction, Doubt, Miss};
-use crate::model::query::pods::list_names;
-use crate::model::spec::{Node, Selector};
+use porthole_model::graph::{Block, Direction, Doubt, Miss};
+use porthole_model::query::pods::list_names;
+use porthole_model::spec::{Node, Selector};
 
 /// The line of the field that comes nearest to allowing the connection.
 pub(crate) fn nearest_line(block: &Block<'_>) -> Span {

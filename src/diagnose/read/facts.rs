@@ -10,17 +10,17 @@ use porthole_catalogue::fact::{Fact, Topic};
 use porthole_catalogue::schema::Speaker;
 use porthole_catalogue::target::{Target, kubelet_in};
 use porthole_catalogue::terms::{Family, TERMS, Term, shown_in};
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::graph::Policies;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::{Container, Pod};
+use porthole_model::recognise::base_name;
+use porthole_model::statement::Statement;
 
 use crate::diagnose::read::speaker::{container_of, is_outside_pods};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Record};
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::graph::Policies;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Container, Pod};
-use crate::model::recognise::base_name;
-use crate::model::statement::Statement;
 
 pub(crate) struct Facts<'a> {
     cluster: &'a Cluster,

@@ -1,15 +1,15 @@
 //! How a rule gets events, log lines and kubectl's answers. Those that are over are left out, unless it asks for the history.
 
 use porthole_base::span::Span;
+use porthole_model::cluster::KubectlMessage;
+use porthole_model::event::Event;
+use porthole_model::failed_read::LOG_NOT_RETRIEVED;
+use porthole_model::log_fact::{LogFact, LogText};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
 
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::read::{Input, Message, Record};
-use crate::model::cluster::KubectlMessage;
-use crate::model::event::Event;
-use crate::model::failed_read::LOG_NOT_RETRIEVED;
-use crate::model::log_fact::{LogFact, LogText};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 
 impl Input<'_> {
     /// The events that are not over, in the order of the text.

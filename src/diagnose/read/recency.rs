@@ -2,12 +2,12 @@
 
 use porthole_base::time::Stamp;
 use porthole_catalogue::container_start::{Setback, setback};
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::event::Event;
+use porthole_model::pod::{Container, Pod};
 
 use crate::diagnose::read::Input;
 use crate::diagnose::read::standing::is_old;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::event::Event;
-use crate::model::pod::{Container, Pod};
 
 /// Seconds since a container of the pod last exited; `None` if the text does not show it.
 pub(crate) fn ended_ago(cluster: &Cluster, pod: &Pod) -> Option<i64> {

@@ -6,13 +6,12 @@ use std::collections::BTreeMap;
 use porthole_base::span::Span;
 use porthole_catalogue::scheduler::{self, Summary};
 pub use porthole_catalogue::scheduler::{Reason, RefusalReason};
-
-use crate::model::cluster::Cluster;
-use crate::model::event::Event;
-use crate::model::pod::Pod;
-use crate::model::query::demands::Demands;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{Group, groups};
+use porthole_model::cluster::Cluster;
+use porthole_model::event::Event;
+use porthole_model::pod::Pod;
+use porthole_model::query::demands::Demands;
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::{Group, groups};
 
 /// The scheduler's last reason for a pod.
 #[derive(Clone, Debug)]

@@ -4,13 +4,13 @@ use porthole_base::command_line::clients::NETWORK_CLIENTS;
 use porthole_base::kind::Kind;
 use porthole_catalogue::schema::Speaker;
 use porthole_catalogue::{OWN_SHELL, PEOPLE, container_start};
+use porthole_model::cluster::Cluster;
+use porthole_model::log_fact::LogFact;
+use porthole_model::provenance::Origin;
+use porthole_model::statement::{Carrier, Statement};
 
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::object_of_log;
-use crate::model::cluster::Cluster;
-use crate::model::log_fact::LogFact;
-use crate::model::provenance::Origin;
-use crate::model::statement::{Carrier, Statement};
 
 /// Programs that set up a cluster, so there may be no API server yet.
 const INSTALLERS: [&str; 13] = [

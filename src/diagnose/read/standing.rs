@@ -19,30 +19,30 @@ pub(super) mod survived;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(crate) use events::{is_recent, lasted_secs};
-pub(crate) use logs::{ends_log, object_of_log, starts_after};
 use porthole_base::kind::Kind;
 use porthole_base::span::{SourceId, Span};
 use porthole_base::time::Stamp;
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::schema::Role;
+use porthole_model::cluster::Cluster;
+use porthole_model::event::Event;
+use porthole_model::failed_read::pod_not_found;
+use porthole_model::health::Health;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::workload::replica_set;
+use porthole_model::statement::{Carrier, RESIZE_PENDING, Statement};
+use porthole_model::status::END_TIMES;
+use porthole_model::status::conditions::is_summary;
 
 use crate::diagnose::read::Record;
 use crate::diagnose::read::recency::{ended_ago, is_deletion_recent, recovered_secs};
 use crate::diagnose::recovery::decision::end_of_run;
 use crate::diagnose::recovery::proof::NewerOutputs;
-use crate::model::cluster::Cluster;
-use crate::model::event::Event;
-use crate::model::failed_read::pod_not_found;
-use crate::model::health::Health;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::workload::replica_set;
-use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
-use crate::model::status::END_TIMES;
-use crate::model::status::conditions::is_summary;
+pub(crate) use events::{is_recent, lasted_secs};
+pub(crate) use logs::{ends_log, object_of_log, starts_after};
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
 pub(crate) const RECENT_SECS: i64 = 600;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::graph::Address;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+
 use crate::diagnose::read::Input;
 use crate::diagnose::read::standing::requests::pods_behind;
-use crate::model::graph::Address;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 
 impl Input<'_> {
     /// Whether calls or requests fail on this pod, or on its Service while that has no ready pod.

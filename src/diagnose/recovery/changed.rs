@@ -3,6 +3,9 @@
 
 use porthole_base::command_line::CommandLine;
 use porthole_base::span::Span;
+use porthole_model::identity::WorkloadId;
+use porthole_model::provenance::Origin;
+use porthole_model::spec::may_be_same_namespace;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::restart::{is_change, is_restart};
@@ -10,9 +13,6 @@ use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Step;
 use crate::diagnose::result::fix::Fix;
 use crate::diagnose::texts::recovery_story as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::provenance::Origin;
-use crate::model::spec::may_be_same_namespace;
 
 pub(in crate::diagnose) fn withdraw_outdated_changes(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     let changes: Vec<&Origin> = cluster.provenance.origins.iter().filter(|origin| has_changed_objects(cluster, origin)).collect();

@@ -1,6 +1,9 @@
 //! The commands that would show an incident's repair. They name workloads, because a repair replaces pods.
 
 use porthole_base::strings::MASK;
+use porthole_model::identity::whole_of;
+use porthole_model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
+use porthole_model::spec::Selector;
 
 use crate::diagnose::families::wiring::{can_be_described, list};
 use crate::diagnose::prelude::*;
@@ -10,9 +13,6 @@ use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Finding, Step};
 use crate::diagnose::texts::recovery_check as texts;
-use crate::model::identity::whole_of;
-use crate::model::provenance::{COLLECTOR_LOG_OPTIONS, Origin};
-use crate::model::spec::Selector;
 
 /// The check covers this many objects of a finding, and has this many commands. What is still missing afterwards is asked for then.
 const MAX_OBJECTS: usize = 8;

@@ -2,6 +2,7 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::recovery::State;
 use crate::diagnose::recovery::failure::{Failure, Needs};
@@ -9,7 +10,6 @@ use crate::diagnose::recovery::gate::objection;
 use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::result::finding::Finding;
-use crate::model::object_ref::ObjectRef;
 
 pub(super) type Tested<'a> = (Failure<'a>, TestResult);
 

@@ -5,6 +5,13 @@ use std::collections::BTreeSet;
 use porthole_base::span::Span;
 use porthole_base::strings::{scheduled_run, split_last_part};
 use porthole_base::time::HOUR_SECS;
+use porthole_model::health::Health;
+use porthole_model::identity::{WorkloadId, runs_pods, whole_of};
+use porthole_model::log_fact::LogText;
+use porthole_model::pod::{BACK_OFF_CAP_SECS, Container};
+use porthole_model::provenance::Origin;
+use porthole_model::query::pods::{pod_reason, pod_status};
+use porthole_model::traffic::{Flow, failures as count_failures};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, secs_to_outlive};
@@ -14,13 +21,6 @@ use crate::diagnose::recovery::check::Output;
 use crate::diagnose::recovery::proof::runs::has_succeeded;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::result::finding::{Confidence, Finding};
-use crate::model::health::Health;
-use crate::model::identity::{WorkloadId, runs_pods, whole_of};
-use crate::model::log_fact::LogText;
-use crate::model::pod::{BACK_OFF_CAP_SECS, Container};
-use crate::model::provenance::Origin;
-use crate::model::query::pods::{pod_reason, pod_status};
-use crate::model::traffic::{Flow, failures as count_failures};
 
 /// The kubelet's first pause before a restart. It doubles with each further one.
 const FIRST_BACK_OFF_SECS: i64 = 10;

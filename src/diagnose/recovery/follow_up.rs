@@ -8,6 +8,11 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_model::cluster::Cluster;
+use porthole_model::health::Health;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::on_lost_node;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::recovery::State;
@@ -17,11 +22,6 @@ use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Confidence, Evidence, Finding, Severity, Step};
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::result::verdict::Verdict;
-use crate::model::cluster::Cluster;
-use crate::model::health::Health;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::on_lost_node;
 
 /// How many objects of an earlier finding are looked up in the new findings.
 const MAX_COMPARED_OBJECTS: usize = 16;

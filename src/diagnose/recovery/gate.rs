@@ -1,6 +1,9 @@
 //! The one gate before "Resolved". A proof counts only if it is from the same place, has passed the same test, and outlasts a relapse.
 
 use porthole_base::span::Span;
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::workload::replica_set;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
@@ -9,9 +12,6 @@ use crate::diagnose::recovery::failure::{Failure, shows_run_time};
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::recovery::same_test::{has_changed_test, has_only_set_logging};
 use crate::diagnose::texts::recovery_gate as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::pod_line;
-use crate::model::query::workload::replica_set;
 
 /// Why newer outputs in which a failure looks repaired do not prove that.
 pub(super) fn objection(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {

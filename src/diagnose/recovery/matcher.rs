@@ -4,9 +4,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+
 use crate::diagnose::result::finding::Finding;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
 
 /// Thousands of Jobs can have a finding each, so only this many of one workload are compared in detail.
 const MAX_COMPARED: usize = 64;

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_model::health::Health;
+use porthole_model::identity::{WorkloadId, backends};
 
 use crate::diagnose::families::reported::is_reported;
 use crate::diagnose::prelude::*;
@@ -13,8 +15,6 @@ use crate::diagnose::recovery::matcher::Matcher;
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::recovery::review::{Present, Reviewed};
 use crate::diagnose::result::finding::Finding;
-use crate::model::health::Health;
-use crate::model::identity::{WorkloadId, backends};
 
 #[derive(Default)]
 pub(in crate::diagnose) struct Outdated {

@@ -9,16 +9,16 @@ use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
 use porthole_base::time::age;
+use porthole_model::health::Health;
+use porthole_model::identity::{WorkloadId, runs_pods};
+use porthole_model::log_fact::{LogText, ROLLOUT_DONE};
+use porthole_model::query::pods::{on_lost_node, pod_line};
+use porthole_model::scope::Listing;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::failure::{back_off_secs, is_shown, needed_run_secs};
 use crate::diagnose::recovery::restart::Restarts;
 use crate::diagnose::texts::recovery_proof as texts;
-use crate::model::health::Health;
-use crate::model::identity::{WorkloadId, runs_pods};
-use crate::model::log_fact::{LogText, ROLLOUT_DONE};
-use crate::model::query::pods::{on_lost_node, pod_line};
-use crate::model::scope::Listing;
 
 /// The parts of an object that a user edits.
 const DECLARED: [&str; 6] = ["spec", "data", "rules", "subjects", "metadata.annotations", "metadata.labels"];

@@ -6,12 +6,12 @@ use std::ops::RangeInclusive;
 use porthole_base::command_line::CommandLine;
 use porthole_base::span::{SourceId, Span};
 use porthole_base::strings::without_ordinal;
+use porthole_model::identity::WorkloadId;
+use porthole_model::provenance::Origin;
+use porthole_model::spec::may_be_same_namespace;
+use porthole_model::timing::Timing;
 
 use crate::diagnose::prelude::*;
-use crate::model::identity::WorkloadId;
-use crate::model::provenance::Origin;
-use crate::model::spec::may_be_same_namespace;
-use crate::model::timing::Timing;
 
 /// The restarts after the last command that may have changed anything else.
 pub(super) struct Restarts<'a> {

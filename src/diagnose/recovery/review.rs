@@ -3,6 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::span::Span;
+use porthole_model::health::Health;
+use porthole_model::identity::WorkloadId;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::{Outage, outage_of};
@@ -14,9 +17,6 @@ use crate::diagnose::recovery::outcome::Outcome;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::recovery::{EarlierIncident, State};
 use crate::diagnose::result::finding::Finding;
-use crate::model::health::Health;
-use crate::model::identity::WorkloadId;
-use crate::model::statement::Carrier;
 
 /// This many objects of a finding are searched for new pods.
 const MAX_OBJECTS: usize = 8;

@@ -1,13 +1,14 @@
 //! Whether a change has touched the command or the probe that showed a pod's fault. It may only have switched the symptom off.
 
+use porthole_model::identity::whole_of;
+use porthole_model::provenance::Origin;
+use porthole_model::query::pods::{pod_line, pod_status};
+use porthole_model::spec::Node;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::changed::may_change;
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::recovery::restart::is_change;
-use crate::model::identity::whole_of;
-use crate::model::provenance::Origin;
-use crate::model::query::pods::{pod_line, pod_status};
-use crate::model::spec::Node;
 
 /// The field of a probe in a spec, and its name in a description.
 type Probe = (&'static str, &'static str);

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::time::age;
+use porthole_model::identity::{WorkloadId, runs_pods};
 
 use crate::diagnose::judge::all_clear::Doubted;
 use crate::diagnose::prelude::*;
@@ -20,7 +21,6 @@ use crate::diagnose::result::verdict::Verdict;
 use crate::diagnose::texts::recovery_story as texts;
 use crate::diagnose::views::glance;
 use crate::diagnose::views::moments;
-use crate::model::identity::{WorkloadId, runs_pods};
 
 /// An incident can cover thousands of workloads.
 const MAX_SENTENCES: usize = 4;

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::cluster::{Cluster, is_bare_value};
+use porthole_model::graph::{Reference, Relation, State};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::list_names;
 
 use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::families::wiring::{described, manifests};
 use crate::diagnose::result::diagnosis::Gap;
-use crate::model::cluster::{Cluster, is_bare_value};
-use crate::model::graph::{Reference, Relation, State};
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::list_names;
 
 /// How many references are named, and how many kinds of absent objects are asked for.
 const MAX_NAMED: usize = 4;

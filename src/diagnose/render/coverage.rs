@@ -6,11 +6,11 @@ use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_catalogue::PEOPLE;
+use porthole_model::cluster::Cluster;
+use porthole_model::query::pods::list_names;
+use porthole_model::remarks::RequestCount;
 
 use crate::diagnose::render::checked_references;
-use crate::model::cluster::Cluster;
-use crate::model::query::pods::list_names;
-use crate::model::remarks::RequestCount;
 
 /// How many kinds are counted by name; the others are counted together.
 const MAX_KINDS: usize = 6;

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Reference, Relation};
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::render::impact::Topic;
 use crate::diagnose::result::finding::{Finding, Severity};
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Reference, Relation};
-use crate::model::object_ref::ObjectRef;
 
 /// How many callers, and how many hosts, are named.
 const MAX_NAMED: usize = 3;

@@ -3,6 +3,9 @@
 use porthole_base::phrase;
 use porthole_catalogue::PEOPLE;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::advise::ask_speaker;
 use crate::diagnose::judge::errors::ErrorGroup;
@@ -11,9 +14,6 @@ use crate::diagnose::render::reasoning::why_resolved;
 use crate::diagnose::result::diagnosis::Resolved;
 use crate::diagnose::result::finding::Evidence;
 use crate::diagnose::result::unexplained::Unexplained;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::statement::Carrier;
 
 pub(super) fn unexplained(cluster: &Cluster, group: &ErrorGroup<'_>) -> Unexplained {
     let subject = subject(group);

@@ -5,6 +5,8 @@ use std::ops::Range;
 
 use porthole_base::span::Span;
 use porthole_catalogue::fixed_words;
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::{pod_line, pod_reason};
 
 use crate::diagnose::families::container_start::start_error;
 use crate::diagnose::families::image_pull::named_registry;
@@ -19,8 +21,6 @@ use crate::diagnose::result::marks::{Essentials, Gist, Leads, StartStep, Trouble
 use crate::diagnose::texts::render_essentials as texts;
 use crate::diagnose::views::chain_steps::is_same_line;
 use crate::diagnose::wording::short_why::short_why;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::{pod_line, pod_reason};
 
 /// Three rows of a terminal. A shorter quote is often cut into fragments.
 pub const MAX_PROOF_BYTES: usize = 190;

@@ -1,6 +1,7 @@
 //! Turns a candidate into a finding, and a suggestion into a step.
 
 use porthole_base::i18n::Phrase;
+use porthole_model::cluster::Cluster;
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
@@ -10,7 +11,6 @@ use crate::diagnose::read::Input;
 use crate::diagnose::render::title::trim_end;
 use crate::diagnose::result::finding::{Confidence, Finding, Step};
 use crate::diagnose::wording::Wording;
-use crate::model::cluster::Cluster;
 
 impl Rule {
     /// The findings of this rule before the other stages change them, for the tests of its advice.

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::node_of_host;
 
 use crate::diagnose::command::command;
 use crate::diagnose::families::survey;
 use crate::diagnose::render::missing_input::application_pod;
 use crate::diagnose::result::finding::Step;
 use crate::diagnose::wording::Worded;
-use crate::model::cluster::Cluster;
-use crate::model::identity::node_of_host;
 
 /// The overviews that the text lacks. Empty unless the text shows that kubectl works.
 pub(super) fn wider_search(cluster: &Cluster) -> Vec<Step> {

@@ -7,18 +7,18 @@ use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::replicas::{Replicas, Serving};
+use porthole_model::records::Record;
 
 use crate::diagnose::families::hanging::unreplaced;
 use crate::diagnose::rank::{is_not_ready, pods_down};
 use crate::diagnose::render::dependents;
 use crate::diagnose::render::story::RenderedStory;
 use crate::diagnose::result::finding::{Finding, Severity};
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::replicas::{Replicas, Serving};
-use crate::model::records::Record;
 
 /// How many workloads and Services are named.
 const MAX_NAMED: usize = 3;

@@ -6,6 +6,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_catalogue::schema::Tag;
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::{Basis, WorkloadId};
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::candidate::depth::Depth;
@@ -17,9 +20,6 @@ use crate::diagnose::render::story::story;
 use crate::diagnose::render::{Reasoned, impact};
 use crate::diagnose::result::finding::{Confidence, Finding};
 use crate::diagnose::result::incident::{Effect, Incident};
-use crate::model::cluster::Cluster;
-use crate::model::identity::{Basis, WorkloadId};
-use crate::model::object_ref::ObjectRef;
 
 /// One outage can fire hundreds of alerts.
 const MAX_REPORTED: usize = 3;

@@ -4,6 +4,9 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::strings::truncate;
 use porthole_catalogue::schema::{Speaker, Tag};
+use porthole_model::identity::{Basis, WorkloadId, whole_of};
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::on_lost_node;
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::reported::{failed_request, is_reported, namespace_of};
@@ -15,9 +18,6 @@ use crate::diagnose::render::story::story;
 use crate::diagnose::render::times;
 use crate::diagnose::result::marks::{Call, Essentials, Marks, Reported};
 use crate::diagnose::views::namespace_filter::is_of_platform;
-use crate::model::identity::{Basis, WorkloadId, whole_of};
-use crate::model::pod::Pod;
-use crate::model::query::pods::on_lost_node;
 
 /// Every pod of a large workload can be an effect.
 const MAX_REPLICAS: usize = 32;

@@ -4,17 +4,17 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::{pod_status, pods_of};
+use porthole_model::spec::Form;
 
 use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::families::survey::{examined_application, objects, recent_logs};
 use crate::diagnose::families::wiring::can_be_described;
 use crate::diagnose::render::checked_references;
 use crate::diagnose::result::diagnosis::Gap;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::{pod_status, pods_of};
-use crate::model::spec::Form;
 
 /// The gaps, most useful first.
 pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {

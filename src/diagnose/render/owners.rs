@@ -7,13 +7,13 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::object_ref::{NODE, ObjectRef};
+use porthole_model::pod::Pod;
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::read::Input;
 use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::diagnose::views::chain_steps::is_same_line;
-use crate::model::object_ref::{NODE, ObjectRef};
-use crate::model::pod::Pod;
 
 /// How many objects and lines of a finding are compared. The report shows fewer lines than that.
 const MAX_COMPARED: usize = 12;

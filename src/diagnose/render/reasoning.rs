@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::rank::{Loss, Rank};
 use crate::diagnose::read::standing::Resolution;
 use crate::diagnose::render::Reasoned;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::trace::Decision;
-use crate::model::object_ref::ObjectRef;
 
 /// How many decisions are listed.
 const MAX_DECISIONS: usize = 20;

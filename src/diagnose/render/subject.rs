@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 
 use porthole_base::strings::{has_random_end, without_ordinal};
+use porthole_model::component::Placement;
+use porthole_model::identity::{WorkloadId, whole_of};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::render_subject as texts;
-use crate::model::component::Placement;
-use crate::model::identity::{WorkloadId, whole_of};
 
 /// A finding can have thousands of objects, and its title names only the first few.
 const MAX_OBJECTS: usize = 8;

@@ -4,16 +4,16 @@ use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_base::time::{Clock, Stamp};
 use porthole_catalogue::probe::Probe;
+use porthole_model::event::Event;
+use porthole_model::identity::whole_of;
+use porthole_model::quantity::milli;
+use porthole_model::rollout::Rollout;
 
 use crate::diagnose::candidate::phase::of_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::outage_of;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::views::moments::{KeyMoment, STILL_FAILING, Stage, When};
-use crate::model::event::Event;
-use crate::model::identity::whole_of;
-use crate::model::quantity::milli;
-use crate::model::rollout::Rollout;
 
 /// A finding can quote the same error from thousands of pods.
 const MAX_MESSAGES: usize = 16;

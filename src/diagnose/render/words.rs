@@ -4,12 +4,12 @@ use porthole_base::i18n::{Phrase, fill};
 use porthole_base::phrase;
 use porthole_base::placeholders::as_rendered;
 use porthole_catalogue::entry::{fill_slots, remove_spaces_in_chinese};
+use porthole_model::object_ref::{NAME, NODE, POD};
 
 use crate::diagnose::command::complete::quote_in;
 use crate::diagnose::render::title::with_subject;
 use crate::diagnose::result::fix::Fix;
 use crate::diagnose::wording::{Joint, Noun, Values, Wording};
-use crate::model::object_ref::{NAME, NODE, POD};
 
 const POD_NOUNS: [&str; 4] = ["The pod ", "the pod ", "Pod ", "pod "];
 

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::dismissal::Dismissed;
 use crate::diagnose::result::finding::{Evidence, Finding, Severity, Step};
 use crate::diagnose::result::incident::Incident;
 use crate::diagnose::result::unexplained::Unexplained;
-use crate::model::object_ref::ObjectRef;
 
 /// Findings, the incidents they form, and what was checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

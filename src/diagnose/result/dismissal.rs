@@ -1,10 +1,10 @@
 //! Findings that the user has set aside, so that a known oddity does not hide the next fault.
 
 use porthole_catalogue::entries::entry;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::finding::Finding;
-use crate::model::object_ref::ObjectRef;
 
 /// The user's request to dismiss findings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,10 +6,10 @@ mod scalars;
 
 use porthole_base::span::Span;
 use porthole_base::strings::MASK;
+use porthole_model::spec::{Node, Spec};
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::edit::rewrite::only;
-use crate::model::spec::{Node, Spec};
 
 /// The longest line that a diff shows, in bytes.
 const MAX_LINE: usize = 240;

@@ -4,13 +4,13 @@ use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::schema::Tag;
+use porthole_model::object_ref::{NODE, ObjectRef};
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::recovery::PastIncident;
 use crate::diagnose::result::edit::Edit;
 use crate::diagnose::result::marks::{Essentials, Marks, Reported};
 use crate::diagnose::rule_with_id;
-use crate::model::object_ref::{NODE, ObjectRef};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Severity {

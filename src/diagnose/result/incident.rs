@@ -1,10 +1,10 @@
 //! An incident: findings joined by cause and effect.
 
 use porthole_base::i18n::Phrase;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::finding::{Confidence, Severity, Step};
-use crate::model::object_ref::ObjectRef;
 
 /// A root cause with its effects.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

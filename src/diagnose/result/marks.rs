@@ -2,13 +2,13 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::recovery::PastIncident;
 use crate::diagnose::result::finding::Step;
 use crate::diagnose::result::fix::Fix;
 use crate::diagnose::views::moments::KeyMoment;
-use crate::model::object_ref::ObjectRef;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about the finding")]

@@ -3,10 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::finding::{Evidence, Step};
-use crate::model::object_ref::ObjectRef;
 
 /// An error in the text without a known meaning.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,9 +1,10 @@
 //! The user has pasted an alert that is firing. It is a note, because only the cluster's own output proves a fault.
 
+use porthole_model::health::Health;
+
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_alert_firing as texts;
-use crate::model::health::Health;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "Alertmanager", depth: Depth::Outcome, tags: &[Tag::Alert], check, ..Rule::DEFAULT };

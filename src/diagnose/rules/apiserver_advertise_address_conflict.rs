@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Seen;
+use porthole_model::component::Role;
+use porthole_model::query::pods::pods_of;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_advertise_address_conflict as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! Requests without credentials are accepted as system:anonymous.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::pods_of;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_anonymous_auth as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,11 +1,12 @@
 //! Audit logs are written and never deleted.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::pods_of;
+
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_audit_no_rotation as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! An audit log path without a policy: nothing is written.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::pods_of;
+
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_audit_path_without_policy as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

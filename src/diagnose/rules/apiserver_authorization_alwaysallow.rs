@@ -1,10 +1,11 @@
 //! The API server allows every authenticated request.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::{command_line, pods_of};
+
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_authorization_alwaysallow as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::{command_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,6 +3,8 @@
 
 use porthole_base::time::Stamp;
 use porthole_catalogue::validity::Validity;
+use porthole_model::cluster::MessageClass;
+use porthole_model::log_fact::LogFact;
 
 use crate::diagnose::command::complete::is_managed_host;
 use crate::diagnose::families::kubectl_errors;
@@ -10,8 +12,6 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::families::node_trouble::{lost_together, ready_changed};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_cert_expired as texts;
-use crate::model::cluster::MessageClass;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

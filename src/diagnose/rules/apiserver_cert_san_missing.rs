@@ -1,9 +1,10 @@
 //! The API server's certificate does not include the address that kubectl uses.
 
+use porthole_model::cluster::MessageClass;
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_cert_san_missing as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

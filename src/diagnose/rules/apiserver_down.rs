@@ -1,11 +1,11 @@
 //! kubectl cannot reach the API server: the connection is refused or times out, or the name is unknown.
 
 use porthole_catalogue::connection::Failure;
+use porthole_model::cluster::{KubectlMessage, MessageClass};
 
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_down as texts;
-use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

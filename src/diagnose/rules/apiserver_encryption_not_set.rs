@@ -1,10 +1,11 @@
 //! No encryption at rest: Secrets are stored in etcd as they are.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::{command_line, pods_of};
+
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_encryption_not_set as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::{command_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

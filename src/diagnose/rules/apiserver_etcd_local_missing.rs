@@ -1,10 +1,11 @@
 //! An API server fails because it uses only the etcd on its own node, and that node has none.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::{pod_line, pods_of};
+use porthole_model::topology::Presence;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_etcd_local_missing as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::{pod_line, pods_of};
-use crate::model::topology::Presence;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! The limit for mutating requests in flight is higher than the limit for read-only ones, and the two limits are enforced separately.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::pods_of;
+
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_inflight_limits as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! kubectl uses HTTPS, but the server answers in plain HTTP.
 
+use porthole_model::cluster::MessageClass;
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_not_tls as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,12 @@
 //! etcd does not answer the API server in time.
 
 use porthole_catalogue::said::Said;
+use porthole_model::cluster::{KubectlMessage, MessageClass};
 
 use crate::diagnose::families::kubectl_errors::has_signal;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_request_timeout_etcd as texts;
-use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,11 +1,11 @@
 //! The API server, or the load balancer in front of it, answers 503.
 
 use porthole_catalogue::server_answer::Request;
+use porthole_model::cluster::MessageClass;
 
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiserver_unavailable as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

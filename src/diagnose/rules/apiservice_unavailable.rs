@@ -1,11 +1,11 @@
 //! An aggregated API is not available.
 
 use porthole_base::span::Span;
+use porthole_model::cluster::MessageClass;
 
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_apiservice_unavailable as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use porthole_catalogue::argo::{SyncEvent, sync_event};
+use porthole_model::event::Event;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_argo_sync_repeats as texts;
-use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,11 +2,11 @@
 
 use porthole_base::span::Span;
 use porthole_catalogue::said::Said;
+use porthole_model::event::Event;
+use porthole_model::object_ref::NODE;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_bgp_not_established as texts;
-use crate::model::event::Event;
-use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::graph::{Address, Break, Reference, Relation, State, closest, is_sibling};
+use porthole_model::log_fact::LogFact;
+use porthole_model::spec::{Content, Node};
+
 use crate::diagnose::families::broken_names::{ask_if_meant, has_other_user, meant_port, misnamed, printed_ports};
 use crate::diagnose::families::init_wait::running_init_container;
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_call_target_broken as texts;
-use crate::model::graph::{Address, Break, Reference, Relation, State, closest, is_sibling};
-use crate::model::log_fact::LogFact;
-use crate::model::spec::{Content, Node};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

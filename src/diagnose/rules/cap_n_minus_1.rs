@@ -1,10 +1,11 @@
 //! Without the largest node, the others have no room for the requests of all pods.
 
+use porthole_model::node::Node;
+use porthole_model::quantity::format_quantity;
+use porthole_model::query::node_fit::{allocatable, requested_on_node, takes_pods};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cap_n_minus_1 as texts;
-use crate::model::node::Node;
-use crate::model::quantity::format_quantity;
-use crate::model::query::node_fit::{allocatable, requested_on_node, takes_pods};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

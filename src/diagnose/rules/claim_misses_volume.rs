@@ -4,13 +4,13 @@ mod difference;
 mod pairs;
 
 use porthole_base::strings::truncate;
+use porthole_model::spec::Node;
 
 use self::difference::{Difference, Field};
 use self::pairs::Pair;
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_claim_misses_volume as texts;
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,12 @@
 //! API servers reject a client whose certificate has expired, often a kubelet.
 
 use porthole_base::time::Stamp;
+use porthole_model::node::Node;
+use porthole_model::object_ref::NODE;
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_client_cert_expired as texts;
-use crate::model::node::Node;
-use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

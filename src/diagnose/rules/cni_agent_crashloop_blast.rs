@@ -1,10 +1,11 @@
 //! The network agent of a node fails, and pods on that node wait for their network.
 
+use porthole_model::node::Node;
+use porthole_model::node_trouble::{failing_agent, node_trouble};
+use porthole_model::query::pods::{list_names, pod_line, pod_reason};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cni_agent_crashloop_blast as texts;
-use crate::model::node::Node;
-use crate::model::node_trouble::{failing_agent, node_trouble};
-use crate::model::query::pods::{list_names, pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! The pod network is known only by its operator: its agents are in a namespace that was not pasted.
 
+use porthole_model::component::Certainty;
+use porthole_model::products;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cni_inferred_from_operator as texts;
-use crate::model::component::Certainty;
-use crate::model::products;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::Cause, site: &[Site::Network], check, ..Rule::DEFAULT };

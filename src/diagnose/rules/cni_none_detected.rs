@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_model::node_trouble::{Trouble, node_trouble};
+use porthole_model::query::pods::list_names;
+use porthole_model::query::workload::workload_name;
 
 use crate::diagnose::families::dns::servers;
 use crate::diagnose::families::pod_network::{dns_waits, is_absent};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cni_none_detected as texts;
-use crate::model::node_trouble::{Trouble, node_trouble};
-use crate::model::query::pods::list_names;
-use crate::model::query::workload::workload_name;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,11 +1,12 @@
 //! Agents of two network plugins run side by side.
 
+use porthole_model::component::Role;
+use porthole_model::object_ref::NODE;
+use porthole_model::products;
+use porthole_model::query::pods::{pod_line, pods_of};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cni_several as texts;
-use crate::model::component::Role;
-use crate::model::object_ref::NODE;
-use crate::model::products;
-use crate::model::query::pods::{pod_line, pods_of};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get pods -A", depth: Depth::Cause, site: &[Site::Network], check, ..Rule::DEFAULT };

@@ -2,14 +2,14 @@
 
 use porthole_base::span::Seen;
 use porthole_catalogue::container_start::{Setback, setback};
+use porthole_model::event::Event;
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::workload::{Group, groups};
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::texts::rules_config_error as texts;
-use crate::model::event::Event;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{Group, groups};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A control-plane container keeps exiting, as `crictl ps -a` or `docker ps -a` on its host or the kubelet's log shows.
 
+use porthole_model::log_fact::LogFact;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_controlplane_container_exits as texts;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

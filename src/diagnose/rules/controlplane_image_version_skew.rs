@@ -1,12 +1,12 @@
 //! Control-plane components run versions that do not work together.
 
 use porthole_base::span::Span;
+use porthole_model::component::Role;
+use porthole_model::query::pods::pods_of;
 
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_controlplane_image_version_skew as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl describe pod -n kube-system", depth: Depth::Cause, check, ..Rule::DEFAULT };

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let Some(endpoint) = input.endpoints.first().filter(|_| input.topology.control_plane.len() > 1) else { return Vec::new() };
     let host = endpoint.value.host.as_str();
-    let at_host = |node: &&crate::model::node::Node| node.id.name == host || node.internal_ip.as_ref().is_some_and(|ip| ip.value == host);
+    let at_host = |node: &&porthole_model::node::Node| node.id.name == host || node.internal_ip.as_ref().is_some_and(|ip| ip.value == host);
     let Some(node) = input.nodes.values().find(at_host) else { return Vec::new() };
     let name = node.id.name.as_str();
     let at = node.internal_ip.as_ref().map(|ip| ip.span).or(node.sightings.first().copied()).unwrap_or_default();

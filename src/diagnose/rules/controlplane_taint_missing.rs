@@ -1,8 +1,9 @@
 //! Every node is a control-plane node, and pods without a toleration run there: the nodes have no taint.
 
+use porthole_model::query::pods::pod_line;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_controlplane_taint_missing as texts;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get nodes; kubectl get pods -A", depth: Depth::Cause, check, ..Rule::DEFAULT };

@@ -1,11 +1,12 @@
 //! CoreDNS exits because it forwards queries to itself, as its log says.
 
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::NODE;
+use porthole_model::query::pods::pod_line;
+
 use crate::diagnose::families::dns::servers;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_coredns_loop as texts;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::NODE;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,13 @@
 //! No DNS pod is ready: no pod can resolve a name.
 
+use porthole_model::identity::is_dns_service;
+use porthole_model::products;
+use porthole_model::query::pods::{pod_line, pod_reason};
+
 use crate::diagnose::families::dns::{all_down, may_miss_it, misses_it, no_nodes};
 use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_coredns_not_ready as texts;
-use crate::model::identity::is_dns_service;
-use crate::model::products;
-use crate::model::query::pods::{pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

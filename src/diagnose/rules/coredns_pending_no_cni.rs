@@ -1,14 +1,14 @@
 //! DNS cannot start, and the list of all pods shows no network plugin.
 
 use porthole_catalogue::scheduler;
+use porthole_model::event::Event;
+use porthole_model::object_ref::NODE;
+use porthole_model::query::pods::pod_line;
 
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_coredns_pending_no_cni as texts;
-use crate::model::event::Event;
-use crate::model::object_ref::NODE;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -7,6 +7,11 @@ use porthole_base::span::{Seen, Span};
 use porthole_base::strings::{has_random_end, truncate, without_generated};
 use porthole_catalogue::complaint::tells_of_failure;
 use porthole_catalogue::container_start;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::CONTAINER_NAME;
+use porthole_model::pod::Container;
+use porthole_model::query::pods::{pod_reason, pod_status};
+use porthole_model::query::workload::{Group, groups_by, replica_set};
 
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::is_job_finished;
@@ -21,11 +26,6 @@ use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_crashloop as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::CONTAINER_NAME;
-use crate::model::pod::Container;
-use crate::model::query::pods::{pod_reason, pod_status};
-use crate::model::query::workload::{Group, groups_by, replica_set};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

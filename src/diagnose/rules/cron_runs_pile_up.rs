@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use porthole_base::span::Span;
 use porthole_base::strings::scheduled_run;
 use porthole_base::time::{age, parse_age};
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::{pod_line, pod_status};
+use porthole_model::workload::Outcome;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_cron_runs_pile_up as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::{pod_line, pod_status};
-use crate::model::workload::Outcome;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! The CSI driver of a volume is not registered with the kubelet of the pod's node.
 
+use porthole_model::object_ref::NODE;
+
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_csi_node_plugin_missing_on_node as texts;
-use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

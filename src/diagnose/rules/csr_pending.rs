@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::query::pods::list_names;
+use porthole_model::signing::Signing;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_csr_pending as texts;
-use crate::model::query::pods::list_names;
-use crate::model::signing::Signing;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,8 +1,9 @@
 //! An object was deleted, and a later list still has it.
 
+use porthole_model::log_fact::LogFact;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_deleted_still_there as texts;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl delete …, then kubectl get …", depth: Depth::State, check, ..Rule::DEFAULT };

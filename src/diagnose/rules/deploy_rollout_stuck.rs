@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::{on_lost_node, pod_line, pod_status};
+use porthole_model::query::services::is_zero;
+use porthole_model::query::workload::{Group, any_status, groups_by, replica_set, workload_of};
+
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_deploy_rollout_stuck as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::{on_lost_node, pod_line, pod_status};
-use crate::model::query::services::is_zero;
-use crate::model::query::workload::{Group, any_status, groups_by, replica_set, workload_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! A pod can resolve neither an existing Service nor a public name, so neither name is at fault.
 
+use porthole_model::graph::Address;
+use porthole_model::log_fact::LogFact;
+
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_dns_every_lookup_fails as texts;
-use crate::model::graph::Address;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::log_fact::LogFact;
+
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::edit::patch::target;
 use crate::diagnose::texts::rules_dns_policy_skips_cluster as texts;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

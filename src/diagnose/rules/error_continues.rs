@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::strings::truncate;
 use porthole_catalogue::entry::Harm;
+use porthole_model::identity::whole_of;
 
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::log_findings::quote_error;
@@ -14,7 +15,6 @@ use crate::diagnose::read::standing::calls::targets;
 use crate::diagnose::read::standing::ready::Sign;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::texts::rules_error_continues as texts;
-use crate::model::identity::whole_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A ready application keeps logging an error, but its requests succeed far more often.
 
+use porthole_model::identity::whole_of;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::background::successes_beside;
 use crate::diagnose::texts::rules_error_in_background as texts;
-use crate::model::identity::whole_of;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl logs …", depth: Depth::State, for_effects: Some(check), ..Rule::DEFAULT };

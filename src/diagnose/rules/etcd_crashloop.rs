@@ -1,13 +1,13 @@
 //! An etcd pod is not ready.
 
 use porthole_catalogue::said::Said;
+use porthole_model::component::Role;
+use porthole_model::object_ref::NODE;
+use porthole_model::topology::Quorum;
 
 use crate::diagnose::families::{log_findings, static_pod};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_crashloop as texts;
-use crate::model::component::Role;
-use crate::model::object_ref::NODE;
-use crate::model::topology::Quorum;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! An etcd member cannot join: it starts as one of another cluster, or as a new one.
 
+use porthole_model::health::Health;
+
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_initial_cluster_state_existing_wrong as texts;
-use crate::model::health::Health;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,12 @@
 //! A control-plane node has no etcd pod, while the others have one.
 
 use porthole_base::span::Span;
+use porthole_model::identity::{is_same_host, node_of_host};
+use porthole_model::query::pods::{list_names, pod_line};
+use porthole_model::topology::{ControlPlaneNode, EtcdLayout, Presence};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_member_missing as texts;
-use crate::model::identity::{is_same_host, node_of_host};
-use crate::model::query::pods::{list_names, pod_line};
-use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -138,7 +138,7 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode, siblings: &[&Pod]) -> O
         Candidate::with_severity(severity, say!(title_etcd_missing, node))
             .confidence(confidence)
             .about(expected)
-            .also(vec![crate::model::object_ref::ObjectRef::node(node)])
+            .also(vec![porthole_model::object_ref::ObjectRef::node(node)])
             .why(say!(
                 why_control_plane,
                 total,

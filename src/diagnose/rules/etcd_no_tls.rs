@@ -1,10 +1,11 @@
 //! etcd serves its clients without TLS, or without requiring a certificate.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::pods_of;
+
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_no_tls as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! The database of etcd has reached its quota: etcd refuses writes.
 
+use porthole_model::object_ref::POD;
+
 use crate::diagnose::families::kubectl_errors::has_signal;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_nospace_alarm as texts;
-use crate::model::object_ref::POD;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! Members are down and the others are just a majority: one more loss stops writes.
 
+use porthole_model::topology::Quorum;
+
 use crate::diagnose::families::etcd_members::members;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_quorum_at_risk as texts;
-use crate::model::topology::Quorum;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

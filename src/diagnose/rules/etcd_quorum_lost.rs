@@ -1,9 +1,10 @@
 //! Fewer members than a majority are alive: etcd cannot write.
 
+use porthole_model::topology::Quorum;
+
 use crate::diagnose::families::etcd_members::members;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_etcd_quorum_lost as texts;
-use crate::model::topology::Quorum;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

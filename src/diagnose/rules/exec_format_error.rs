@@ -1,12 +1,12 @@
 //! A binary was built for a different CPU architecture from its node's.
 
 use porthole_base::span::Span;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::workload::{Group, any_status, groups_by};
 
 use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_exec_format_error as texts;
-use crate::model::query::pods::pod_line;
-use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_model::pod::Container;
+use porthole_model::query::pods::pod_line;
 
 use crate::diagnose::families::termination::out_of_memory;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_exit_137_node_oom as texts;
-use crate::model::pod::Container;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

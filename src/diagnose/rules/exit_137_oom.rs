@@ -2,17 +2,17 @@
 
 use porthole_base::span::Span;
 use porthole_base::time::HOUR_SECS;
+use porthole_model::object_ref::CONTAINER_NAME;
+use porthole_model::pod::{Container, MEMORY_LIMIT};
+use porthole_model::quantity::milli;
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::workload::{Group, any_status, groups_by};
 
 use crate::diagnose::families::termination::{failing, out_of_memory};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_exit_137_oom as texts;
-use crate::model::object_ref::CONTAINER_NAME;
-use crate::model::pod::{Container, MEMORY_LIMIT};
-use crate::model::quantity::milli;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl describe pod …", depth: Depth::Cause, site: &[Site::Pod], check, ..Rule::DEFAULT };

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::strings::truncate;
+use porthole_model::spec::{Node, is_placeholder};
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_gateway_reference_not_granted as texts;
-use crate::model::spec::{Node, is_placeholder};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,13 +3,13 @@
 
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_model::graph::closest;
+use porthole_model::query::pods::list_names;
+use porthole_model::spec::{Node, Selector, is_placeholder};
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_gateway_route_not_attached as texts;
-use crate::model::graph::closest;
-use crate::model::query::pods::list_names;
-use crate::model::spec::{Node, Selector, is_placeholder};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::list_names;
+use porthole_model::query::workload::workload_of;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::families::service_lb::service_of;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hostport_conflict as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::list_names;
-use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

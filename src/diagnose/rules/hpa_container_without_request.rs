@@ -3,12 +3,12 @@
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
 use porthole_catalogue::said::Said;
+use porthole_model::graph::Relation;
+use porthole_model::spec::Node;
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hpa_container_without_request as texts;
-use crate::model::graph::Relation;
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

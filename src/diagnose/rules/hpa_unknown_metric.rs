@@ -1,10 +1,10 @@
 //! A `HorizontalPodAutoscaler` cannot read a metric, or its target does not exist.
 
 use porthole_base::span::Span;
+use porthole_model::event::Event;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_hpa_unknown_metric as texts;
-use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! A Windows image in a pod that selects no Windows node.
 
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::workload::{Group, groups_by};
+
 use crate::diagnose::families::image_pull::image_to_pull;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_for_windows as texts;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

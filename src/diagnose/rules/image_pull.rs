@@ -1,13 +1,13 @@
 //! An image cannot be pulled.
 
 use porthole_catalogue::container_start::{Setback, setback};
+use porthole_model::event::Event;
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::workload::{Group, groups_by, groups_with, replica_set};
 
 use crate::diagnose::families::image_pull::{image_to_pull, pull_error};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_pull as texts;
-use crate::model::event::Event;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{Group, groups_by, groups_with, replica_set};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::query::pods::{list_names, pod_line, pod_reason, pod_status};
+use porthole_model::query::workload::replica_set;
+
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_pull_one_node as texts;
-use crate::model::query::pods::{list_names, pod_line, pod_reason, pod_status};
-use crate::model::query::workload::replica_set;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::span::Span;
+use porthole_model::query::pods::{list_names, pod_reason};
+use porthole_model::query::workload::status_line;
 
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_image_same_registry_many as texts;
-use crate::model::query::pods::{list_names, pod_reason};
-use crate::model::query::workload::status_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

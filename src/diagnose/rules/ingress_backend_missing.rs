@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_model::graph::{Break, Reference, Relation};
 
 use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_backend_missing as texts;
-use crate::model::graph::{Break, Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,8 +1,9 @@
 //! An Ingress names a class that the cluster does not have, and no controller has given it an address.
 
+use porthole_model::query::pods::list_names;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_class_missing as texts;
-use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

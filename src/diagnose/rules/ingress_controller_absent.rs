@@ -1,10 +1,11 @@
 //! Ingresses wait for an address, and the list of all pods shows no ingress controller.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::list_names;
+use porthole_model::query::services::on_cloud;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_controller_absent as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::list_names;
-use crate::model::query::services::on_cloud;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! The cluster runs ingress-nginx, which gets no more fixes. Source: kubernetes.io/blog/2025/11/11/ingress-nginx-retirement.
 
+use porthole_model::component::Role;
+
 use crate::diagnose::facts::releases::day;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_nginx_retired as texts;
-use crate::model::component::Role;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,12 @@
 //! An Ingress has no address: no controller serves it, or its controller fails.
 
 use porthole_base::span::Seen;
+use porthole_model::component::Role;
+use porthole_model::query::services::on_cloud;
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_ingress_no_address as texts;
-use crate::model::component::Role;
-use crate::model::query::services::on_cloud;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,14 +1,14 @@
 //! A pod waits for an init container that does not finish.
 
 use porthole_base::span::Seen;
+use porthole_model::pod::Container;
+use porthole_model::query::workload::{Group, any_status, groups_by};
 
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::init_wait::{awaited_service, init_progress, running_init_container};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_init_blocking as texts;
 use crate::diagnose::wording::duration::duration;
-use crate::model::pod::Container;
-use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::State, site: &[Site::Pod], check, ..Rule::DEFAULT };

@@ -4,13 +4,13 @@
 mod credential;
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::Relation;
+use porthole_model::query::pods::list_names;
+use porthole_model::spec::{Node, may_be_same_namespace};
 
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_istio_host_not_in_gateway as texts;
-use crate::model::graph::Relation;
-use crate::model::query::pods::list_names;
-use crate::model::spec::{Node, may_be_same_namespace};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -4,13 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::{closest, is_similar};
+use porthole_model::query::pods::list_names;
+use porthole_model::spec::{Node, Selector, may_be_same_namespace};
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_istio_subset_broken as texts;
-use crate::model::graph::{closest, is_similar};
-use crate::model::query::pods::list_names;
-use crate::model::spec::{Node, Selector, may_be_same_namespace};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

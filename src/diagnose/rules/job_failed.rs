@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
 use porthole_base::strings::scheduled_run;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::workload::replica_set;
 
 use crate::diagnose::families::jobs::job_failure;
 use crate::diagnose::families::log_findings::{quote_error, worst_line};
@@ -11,8 +13,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::decision::end_of_run;
 use crate::diagnose::recovery::proof::NewerOutputs;
 use crate::diagnose::texts::rules_job_failed as texts;
-use crate::model::query::pods::pod_line;
-use crate::model::query::workload::replica_set;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get jobs; kubectl describe job …", depth: Depth::Outcome, check, ..Rule::DEFAULT };

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use porthole_base::strings::scheduled_run;
+use porthole_model::pod::Container;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_job_sidecar_running as texts;
-use crate::model::pod::Container;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl describe pod …", depth: Depth::Cause, site: &[Site::Pod], check, ..Rule::DEFAULT };

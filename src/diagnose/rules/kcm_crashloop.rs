@@ -1,9 +1,10 @@
 //! A kube-controller-manager pod is not ready.
 
+use porthole_model::component::Role;
+
 use crate::diagnose::families::static_pod;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kcm_crashloop as texts;
-use crate::model::component::Role;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A node has no kube-proxy, while others do.
 
+use porthole_model::component::Role;
+
 use crate::diagnose::families::per_node::missing_agents;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kube_proxy_missing_on_node as texts;
-use crate::model::component::Role;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,12 +2,12 @@
 //! Source: kubernetes/kubernetes, `cmd/kubeadm/app/preflight/checks.go`, `cmd/kubeadm/app/discovery/token`.
 
 use porthole_catalogue::stated::{slot, states};
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::NODE;
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubeadm_failed as texts;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubeadm init, join, upgrade", depth: Depth::Outcome, check, ..Rule::DEFAULT };

@@ -1,13 +1,13 @@
 //! kubectl is not set up on this machine: it has no kubeconfig, cannot use it, or a proxy fails.
 
 use porthole_catalogue::stated::states;
+use porthole_model::cluster::MessageClass;
 
 use crate::diagnose::command::FilePath;
 use crate::diagnose::command::shell_quote::quote_path;
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubectl_no_config as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

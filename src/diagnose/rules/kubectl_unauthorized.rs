@@ -2,11 +2,11 @@
 
 use porthole_catalogue::server_answer::Request;
 use porthole_catalogue::stated::{slot, states};
+use porthole_model::cluster::MessageClass;
 
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubectl_unauthorized as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

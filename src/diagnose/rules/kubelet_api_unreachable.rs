@@ -1,13 +1,13 @@
 //! A kubelet's log says that it cannot reach the API server. A few such lines around a restart are normal.
 
 use porthole_catalogue::connection::Failure;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::NODE;
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubelet_api_unreachable as texts;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -4,11 +4,11 @@ use porthole_catalogue::connection::Failure;
 use porthole_catalogue::server_answer::is_answer;
 use porthole_catalogue::stated::states;
 use porthole_catalogue::target::{KUBELET_PORT, kubelet_in};
+use porthole_model::cluster::MessageClass;
 
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_kubelet_port_unreachable as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::event::Event;
+use porthole_model::object_ref::NODE;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::texts::rules_kubelet_restart_loop as texts;
-use crate::model::event::Event;
-use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,14 +1,14 @@
 //! Controller manager and scheduler restart every day: they exit whenever they lose their lease.
 
 use porthole_base::time::DAY_SECS;
+use porthole_model::component::Role;
+use porthole_model::log_fact::LogFact;
+use porthole_model::query::pods::{member_of, pod_line, pods_of};
 
 use crate::diagnose::families::lease_churn::{churning, latest_restart, lease_holders, lost, restarts_often};
 use crate::diagnose::families::log_findings;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_election_churn as texts;
-use crate::model::component::Role;
-use crate::model::log_fact::LogFact;
-use crate::model::query::pods::{member_of, pod_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,11 +2,11 @@
 
 use porthole_base::span::Span;
 use porthole_base::time::Stamp;
+use porthole_model::identity::runs_pods;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_leader_lease_stale as texts;
 use crate::diagnose::wording::duration::duration;
-use crate::model::identity::runs_pods;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

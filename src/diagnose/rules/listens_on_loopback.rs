@@ -1,9 +1,10 @@
 //! A program listens on loopback only, so probes and callers cannot reach it.
 
+use porthole_model::graph::Listener;
+
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_listens_on_loopback as texts;
-use crate::model::graph::Listener;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

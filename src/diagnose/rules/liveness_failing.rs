@@ -3,6 +3,10 @@
 use porthole_base::time::HOUR_SECS;
 use porthole_catalogue::container_start::{Setback, container, setback};
 use porthole_catalogue::probe::{Answer, Probe, answer};
+use porthole_model::event::Event;
+use porthole_model::pod::Container;
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::{Group, any_status, groups_by, groups_with};
 
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
@@ -12,10 +16,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, newest_event};
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_liveness_failing as texts;
-use crate::model::event::Event;
-use crate::model::pod::Container;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{Group, any_status, groups_by, groups_with};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -80,7 +80,7 @@ fn without_events(group: &Group<'_>, it: &Container) -> Option<Candidate> {
     let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     let (code, probe) = (it.exit_code.as_ref()?, it.probes.get("Liveness")?);
     let evidence = Proof::new(code.span, say!(note_stopped_signal))
-        .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count))
+        .and(porthole_model::query::pods::pod_line(pod), say!(note_restart_count))
         .and(probe.span, Wording::Empty);
     Some(
         Candidate::warning(say!(title_keeps_being, name, code = code.value))
@@ -137,7 +137,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     };
     let mut evidence = crate::diagnose::result::finding::Proof::new(failure.span, say!(note_probe_failure))
         .and(kill.span, say!(note_kubelet_kills))
-        .and(crate::model::query::pods::pod_line(pod), say!(note_restart_count));
+        .and(porthole_model::query::pods::pod_line(pod), say!(note_restart_count));
     if let Some(shown) = pod.containers.iter().find_map(|it| it.probes.get(probe(input, pod))) {
         evidence = evidence.and(shown.span, Wording::Empty);
     }

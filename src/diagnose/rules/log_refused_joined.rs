@@ -1,13 +1,14 @@
 //! A program's log says "connection refused", and the Service that it calls has no ready pod.
 
+use porthole_model::log_fact::LogFact;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::services::selector;
+use porthole_model::query::workload::workload_of;
+
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_log_refused_joined as texts;
-use crate::model::log_fact::LogFact;
-use crate::model::query::pods::pod_line;
-use crate::model::query::services::selector;
-use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A dump has an error in place of the log of a container that runs. The error describes the moment of the dump, not the application.
 
+use porthole_model::log_fact::LogFact;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::texts::rules_logs_refused as texts;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

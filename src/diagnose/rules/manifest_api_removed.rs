@@ -1,6 +1,8 @@
 //! The API server does not serve the `apiVersion` and `kind` of a manifest: the version was removed, or one of the two is wrong.
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::edit_distance;
+use porthole_model::spec::Node;
 
 use crate::diagnose::facts::api_fields::{ServedKind, newest, root_type, served_kinds};
 use crate::diagnose::facts::api_versions::{Removal, removal};
@@ -8,8 +10,6 @@ use crate::diagnose::facts::releases::minor;
 use crate::diagnose::families::wiring::{described, manifests};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_api_removed as texts;
-use crate::model::graph::edit_distance;
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

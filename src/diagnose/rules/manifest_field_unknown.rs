@@ -1,6 +1,7 @@
 //! A manifest does not fit the schema of its kind: a field is misspelt, misplaced or of the wrong type, or `apiVersion` is missing.
 
 use porthole_base::strings::truncate;
+use porthole_model::spec::{Content, Node};
 
 use crate::diagnose::facts::api_fields::{Shape, newest, release, root_type};
 use crate::diagnose::families::unknown_field::explanation::{Explanation, explain};
@@ -8,7 +9,6 @@ use crate::diagnose::families::unknown_field::mismatch::{Mismatch, mismatches};
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_field_unknown as texts;
-use crate::model::spec::{Content, Node};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

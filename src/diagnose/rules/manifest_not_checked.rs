@@ -6,12 +6,12 @@ use porthole_base::kind::is_foreign;
 use porthole_base::span::Span;
 use porthole_base::strings::folders_of;
 use porthole_base::strings::truncate;
+use porthole_model::provenance::{Renderer, Unrendered};
+use porthole_model::spec::{Node, is_placeholder};
 
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_not_checked as texts;
-use crate::model::provenance::{Renderer, Unrendered};
-use crate::model::spec::{Node, is_placeholder};
 
 pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "manifests", depth: Depth::Cause, check, ..Rule::DEFAULT };
 

@@ -1,10 +1,11 @@
 //! The metrics API does not answer.
 
+use porthole_model::cluster::MessageClass;
+use porthole_model::component::Role;
+use porthole_model::query::pods::{pod_line, pods_of};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_metrics_api_missing_cascade as texts;
-use crate::model::cluster::MessageClass;
-use crate::model::component::Role;
-use crate::model::query::pods::{pod_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

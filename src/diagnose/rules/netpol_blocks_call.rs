@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::{self, Block, Direction, End, Miss, Policies, Port, Relation, State, Verdict, is_sibling, is_similar};
+use porthole_model::query::pods::pod_reason;
+use porthole_model::spec::{Node, Selector};
 
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::reach::wording::{allows_instead, nearest_line};
 use crate::diagnose::texts::rules_netpol_blocks_call as texts;
-use crate::model::graph::{self, Block, Direction, End, Miss, Policies, Port, Relation, State, Verdict, is_sibling, is_similar};
-use crate::model::query::pods::pod_reason;
-use crate::model::spec::{Node, Selector};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

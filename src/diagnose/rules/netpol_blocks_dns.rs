@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::graph::{Block, Direction, End, Miss, Policies, Verdict};
+use porthole_model::log_fact::LogFact;
+use porthole_model::spec::may_be_same_namespace;
+
 use crate::diagnose::families::log_findings::log_object;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::reach::wording::{allows_instead, nearest_line};
 use crate::diagnose::texts::rules_netpol_blocks_dns as texts;
-use crate::model::graph::{Block, Direction, End, Miss, Policies, Verdict};
-use crate::model::log_fact::LogFact;
-use crate::model::spec::may_be_same_namespace;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::graph::{Direction, Policies};
+use porthole_model::spec::Node;
+
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_netpol_service_address as texts;
-use crate::model::graph::{Direction, Policies};
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! `NetworkPolicies` exist, but the pod network does not enforce them.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::{list_names, pod_line, pods_of};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_netpol_unenforced_by_cni as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::{list_names, pod_line, pods_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,11 +1,12 @@
 //! Most nodes stopped reporting at the same time: the cause is something they share, not each node.
 
+use porthole_model::node::Node;
+use porthole_model::node_trouble::node_trouble;
+use porthole_model::query::pods::list_names;
+
 use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_all_notready_same_time as texts;
-use crate::model::node::Node;
-use crate::model::node_trouble::node_trouble;
-use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

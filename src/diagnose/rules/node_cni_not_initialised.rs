@@ -1,14 +1,14 @@
 //! A node is not Ready because it has no pod network, with the network agent that fails there.
 
 use porthole_base::span::Span;
+use porthole_model::component::Role;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble};
+use porthole_model::query::pods::{pod_line, pod_reason};
 
 use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_cni_not_initialised as texts;
-use crate::model::component::Role;
-use crate::model::node::Node;
-use crate::model::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble};
-use crate::model::query::pods::{pod_line, pod_reason};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

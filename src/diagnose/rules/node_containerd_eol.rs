@@ -1,10 +1,11 @@
 //! The release of containerd on some nodes gets no more fixes, or is too old for their kubelet.
 
+use porthole_model::node::Node;
+use porthole_model::query::pods::list_names;
+
 use crate::diagnose::facts::releases::{containerd_end_of_life, day, minor};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_containerd_eol as texts;
-use crate::model::node::Node;
-use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::identity::Basis;
+use porthole_model::node::Node;
+use porthole_model::query::demands::Demands;
+use porthole_model::query::pods::list_names;
+use porthole_model::query::storage::places_of_volumes;
+
 use crate::diagnose::families::pending::{blocking_cordons, closed_home};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Situation, refusal};
 use crate::diagnose::texts::rules_node_cordoned as texts;
-use crate::model::identity::Basis;
-use crate::model::node::Node;
-use crate::model::query::demands::Demands;
-use crate::model::query::pods::list_names;
-use crate::model::query::storage::places_of_volumes;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A node evicted pods of several workloads at once, and the text does not show which resource is short.
 
+use porthole_model::query::pods::pod_line;
+
 use crate::diagnose::families::evictions::{Wave, waves};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_evicts_pods as texts;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

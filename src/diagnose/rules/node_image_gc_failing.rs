@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use porthole_catalogue::said::Said;
+use porthole_model::event::Event;
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::texts::rules_node_image_gc_failing as texts;
-use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A node registered with the address of the NAT interface of `VirtualBox`, which is the same in every virtual machine.
 
+use porthole_model::query::pods::list_names;
+
 use crate::diagnose::families::duplicate_values::addresses;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_ip_wrong_interface as texts;
-use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

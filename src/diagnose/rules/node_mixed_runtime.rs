@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::node::Node;
+use porthole_model::query::pods::list_names;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_mixed_runtime as texts;
-use crate::model::node::Node;
-use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

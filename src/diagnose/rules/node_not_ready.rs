@@ -1,12 +1,12 @@
 //! A node's STATUS is not Ready, and the text does not show why.
 
 use porthole_base::span::Seen;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::{Trouble, node_trouble};
+use porthole_model::query::pods::list_names;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_not_ready as texts;
-use crate::model::node::Node;
-use crate::model::node_trouble::{Trouble, node_trouble};
-use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -37,7 +37,7 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Candidate> {
     let running: Vec<_> = on_it.iter().filter(|pod| pod.status.as_ref().is_some_and(|it| it.value == "Running")).collect();
     let mut evidence = Proof::new(status.span, say!(note_status, status = status.value));
     for pod in running.iter().take(2) {
-        evidence = evidence.and(crate::model::query::pods::pod_line(pod), say!(note_still_shown));
+        evidence = evidence.and(porthole_model::query::pods::pod_line(pod), say!(note_still_shown));
     }
     // Source: kubernetes/kubernetes plugin/pkg/admission/defaulttolerationseconds: 300 s.
     let why = if running.is_empty() {

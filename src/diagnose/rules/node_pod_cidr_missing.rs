@@ -1,11 +1,12 @@
 //! A node has no pod CIDR, and the network plugin needs one.
 
+use porthole_model::node::Node;
+use porthole_model::node_trouble::failing_agent;
+use porthole_model::query::pods::{list_names, pod_line};
+
 use crate::diagnose::families::kubectl_errors::control_plane;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_pod_cidr_missing as texts;
-use crate::model::node::Node;
-use crate::model::node_trouble::failing_agent;
-use crate::model::query::pods::{list_names, pod_line};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -47,7 +48,7 @@ fn finding(cluster: &Cluster) -> Option<Candidate> {
             .about(&if nodes.len() == 1 { first.id.clone() } else { ObjectRef::cluster() })
             .also(nodes.iter().map(|node| node.id.clone()).collect())
             // Source: flannel-io/flannel pkg/subnet/kube/kube.go.
-            .why(say!(why, cni = crate::model::products::name(&cni.value)))
+            .why(say!(why, cni = porthole_model::products::name(&cni.value)))
             .fix(say!(fix))
             .run(command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR").suggest(say!(shows_each_node)))
             .run(

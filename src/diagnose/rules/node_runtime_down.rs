@@ -2,12 +2,12 @@
 
 use porthole_base::span::Span;
 use porthole_catalogue::said::Said;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::{Trouble, kubelet_facts, node_trouble};
 
 use crate::diagnose::families::node_trouble::nodes_from_logs;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_runtime_down as texts;
-use crate::model::node::Node;
-use crate::model::node_trouble::{Trouble, kubelet_facts, node_trouble};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

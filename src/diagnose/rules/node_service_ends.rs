@@ -2,13 +2,13 @@
 
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_model::log_fact::LogFact;
+use porthole_model::unit::{Activity, Unit, UnitState};
 
 use crate::diagnose::families::log_findings::excerpt;
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, is_up, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_service_ends as texts;
-use crate::model::log_fact::LogFact;
-use crate::model::unit::{Activity, Unit, UnitState};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::identity::Basis;
+use porthole_model::node::Node;
+use porthole_model::query::node_fit::untolerated;
+use porthole_model::query::pods::list_names;
+
 use crate::diagnose::families::pending::closed_home;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::refusal;
 use crate::diagnose::texts::rules_node_tainted as texts;
-use crate::model::identity::Basis;
-use crate::model::node::Node;
-use crate::model::query::node_fit::untolerated;
-use crate::model::query::pods::list_names;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::{Trouble, node_trouble};
+use porthole_model::query::pods::{list_names, pod_line};
 
 use crate::diagnose::families::node_trouble::lost_together;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_node_unknown_lost_heartbeat as texts;
-use crate::model::node::Node;
-use crate::model::node_trouble::{Trouble, node_trouble};
-use crate::model::query::pods::{list_names, pod_line};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -48,7 +48,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Option<Candidate> {
     let status = node.status.as_ref()?;
     let mut evidence = Proof::new(span, say!(note_kubelet_stopped)).and(status.span, say!(note_status, status = status.value));
     let on_it: Vec<_> = cluster.pods_on(name).collect();
-    let stale: Vec<_> = on_it.iter().filter(|pod| crate::model::query::pods::pod_status(pod) == "Running").collect();
+    let stale: Vec<_> = on_it.iter().filter(|pod| porthole_model::query::pods::pod_status(pod) == "Running").collect();
     for pod in stale.iter().take(2) {
         evidence = evidence.and(pod_line(pod), say!(note_stale_status));
     }

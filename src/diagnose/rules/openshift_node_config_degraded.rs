@@ -1,8 +1,9 @@
 //! A node of `OpenShift` cannot apply its machine configuration, or its files differ from it.
 
+use porthole_model::node::Node;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_openshift_node_config_degraded as texts;
-use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -25,7 +26,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 }
 
 const OPERATOR: Because = |_, _, effect| {
-    let own = effect.subject.name == "machine-config" || crate::model::query::pods::is_machine_config_pool(&effect.subject);
+    let own = effect.subject.name == "machine-config" || porthole_model::query::pods::is_machine_config_pool(&effect.subject);
     own.then(|| say!(operator_waiting_node))
 };
 

@@ -23,7 +23,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
             found.extend(finding(it));
         }
     }
-    found.extend(input.others.values().filter(|it| crate::model::query::pods::is_machine_config_pool(&it.id)).filter_map(pool));
+    found.extend(input.others.values().filter(|it| porthole_model::query::pods::is_machine_config_pool(&it.id)).filter_map(pool));
     found
 }
 
@@ -36,8 +36,8 @@ const ROUTE: Because = |cluster, cause, effect| {
     let public = matches!(it.id.name.as_str(), "authentication" | "console")
         && router.condition_status("Available").is_some_and(|it| it.0 == "False");
     let routes =
-        ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (mentions_route || public);
-    if crate::model::query::pods::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
+        ingress(router) && !ingress(it) && !porthole_model::query::pods::is_machine_config_pool(&it.id) && (mentions_route || public);
+    if porthole_model::query::pods::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
         return Some(say!(operator_waiting_pool));
     }
     routes.then(|| say!(reached_through_route))

@@ -1,12 +1,12 @@
 //! The manifest of a `PodDisruptionBudget` requires all the replicas that its workloads declare.
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::Relation;
+use porthole_model::spec::Node;
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pdb_allows_no_eviction as texts;
-use crate::model::graph::Relation;
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

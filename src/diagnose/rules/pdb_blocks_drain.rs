@@ -2,10 +2,10 @@
 
 use porthole_catalogue::eviction::drained_namespaces;
 use porthole_catalogue::said::Said;
+use porthole_model::cluster::KubectlMessage;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pdb_blocks_drain as texts;
-use crate::model::cluster::KubectlMessage;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -21,7 +21,7 @@ fn finding(input: &Input<'_>, pdb: &Other) -> Option<Candidate> {
     if allowed.value != "0" {
         return None;
     }
-    let (current, desired, total) = crate::model::query::pdb::pod_counts(pdb);
+    let (current, desired, total) = porthole_model::query::pdb::pod_counts(pdb);
     if total == Some(0) {
         return None;
     }

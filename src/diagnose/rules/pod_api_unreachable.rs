@@ -1,12 +1,12 @@
 //! A program in a pod cannot reach the API server through Service `kubernetes`.
 
 use porthole_catalogue::connection::Failure;
+use porthole_model::log_fact::LogFact;
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::same_pod;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_api_unreachable as texts;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

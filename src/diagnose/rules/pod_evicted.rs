@@ -3,6 +3,8 @@
 use porthole_base::span::Seen;
 use porthole_catalogue::eviction::{Pressure, pressures};
 use porthole_catalogue::stated::states;
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::workload::{Group, any_status, groups_by, workload_of};
 
 use crate::diagnose::families::evictions::evicted_workloads;
 use crate::diagnose::families::termination::shorten_message;
@@ -10,8 +12,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{is_eviction_recent, newest_event};
 use crate::diagnose::read::standing::evictions::{repaired, was_evicted};
 use crate::diagnose::texts::rules_pod_evicted as texts;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -5,17 +5,17 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Text;
 use porthole_base::time::age;
 use porthole_catalogue as catalogue;
+use porthole_model::component::{Placement, Role};
+use porthole_model::event::Event;
+use porthole_model::identity::WorkloadId;
+use porthole_model::products;
+use porthole_model::query::pods::{is_row_without_age, on_lost_node, pod_status};
+use porthole_model::query::workload::{Group, groups_by, youngest_sibling};
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_held_up as texts;
 use crate::diagnose::wording::entry_fix;
-use crate::model::component::{Placement, Role};
-use crate::model::event::Event;
-use crate::model::identity::WorkloadId;
-use crate::model::products;
-use crate::model::query::pods::{is_row_without_age, on_lost_node, pod_status};
-use crate::model::query::workload::{Group, groups_by, youngest_sibling};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,11 +1,11 @@
 //! The user's own test from one pod gets no answer from a ready pod on another node.
 
 use porthole_base::command_line::without_pod_kind;
+use porthole_model::query::pods::pod_line;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::rules_pod_network_between_nodes as texts;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

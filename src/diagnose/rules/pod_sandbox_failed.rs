@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use porthole_base::span::Seen;
 use porthole_catalogue::{Circumstances, find};
+use porthole_model::event::Event;
+use porthole_model::object_ref::NODE;
+use porthole_model::query::pods::{pod_line, pod_reason};
+use porthole_model::query::workload::workload_of;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_sandbox_failed as texts;
-use crate::model::event::Event;
-use crate::model::object_ref::NODE;
-use crate::model::query::pods::{pod_line, pod_reason};
-use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,13 @@
 //! Pods stay Terminating because their node does not report.
 
+use porthole_model::node_trouble::is_silent;
+use porthole_model::query::pods::{on_lost_node, pod_names, pod_status};
+use porthole_model::query::workload::status_line;
+
 use crate::diagnose::families::hanging::of_stateful_set;
 use crate::diagnose::families::node_trouble::out_of_service;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_terminating_node_lost as texts;
-use crate::model::node_trouble::is_silent;
-use crate::model::query::pods::{on_lost_node, pod_names, pod_status};
-use crate::model::query::workload::status_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

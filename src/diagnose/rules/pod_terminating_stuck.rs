@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_model::query::workload::{Group, any_status, groups_by};
 
 use crate::diagnose::families::hanging::{leaving, since, together};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pod_terminating_stuck as texts;
 use crate::diagnose::wording::duration::duration;
-use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

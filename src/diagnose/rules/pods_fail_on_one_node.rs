@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::{on_lost_node, pod_reason};
+use porthole_model::query::workload::{replica_set, status_line, workload_name};
+
 use crate::diagnose::families::hanging::of_stateful_set;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::calls;
 use crate::diagnose::texts::rules_pods_fail_on_one_node as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::{on_lost_node, pod_reason};
-use crate::model::query::workload::{replica_set, status_line, workload_name};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

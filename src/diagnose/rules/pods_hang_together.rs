@@ -1,10 +1,11 @@
 //! Pods of several workloads have been Terminating since the same minute: most likely they share a node that was lost.
 
+use porthole_model::query::workload::{status_line, youngest_sibling};
+
 use crate::diagnose::families::hanging::together;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pods_hang_together as texts;
 use crate::diagnose::wording::duration::duration;
-use crate::model::query::workload::{status_line, youngest_sibling};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

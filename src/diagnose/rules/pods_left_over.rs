@@ -1,9 +1,10 @@
 //! Failed pods remain, although their workload has replaced them.
 
+use porthole_model::query::workload::{Group, any_status, groups_by};
+
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pods_left_over as texts;
-use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get pods,deploy", depth: Depth::State, check, ..Rule::DEFAULT };

@@ -1,11 +1,12 @@
 //! A probe fails because of its own settings, whatever the state of the program.
 
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::workload::{Group, groups_with};
+
 use crate::diagnose::families::probe_settings::{Misconfigured, Mistake, misconfigured};
 use crate::diagnose::families::termination::failing;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_probe_misconfigured as texts;
-use crate::model::query::pods::pod_line;
-use crate::model::query::workload::{Group, groups_with};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl describe pod …", depth: Depth::Cause, site: &[Site::Pod], check, ..Rule::DEFAULT };

@@ -1,10 +1,11 @@
 //! A probe in a manifest calls a port that its container does not declare. Once pods run, their failed probes show it.
 
+use porthole_model::query::pods::list_names;
+use porthole_model::spec::{ContainerPort, Node};
+
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, has_hidden_settings, is_unchosen, is_working, mentions_port};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_probe_port_undeclared as texts;
-use crate::model::query::pods::list_names;
-use crate::model::spec::{ContainerPort, Node};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

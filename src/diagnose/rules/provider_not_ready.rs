@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::{pod_line, pod_status};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_provider_not_ready as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::{pod_line, pod_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! Released volumes: their claims are gone, and the reclaim policy decides whether their data is kept or deleted.
 
+use porthole_model::query::pods::list_names;
+use porthole_model::query::storage::{state_line, volume_status};
+
 use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pv_released_retain as texts;
-use crate::model::query::pods::list_names;
-use crate::model::query::storage::{state_line, volume_status};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get pv", depth: Depth::Cause, site: &[Site::Storage], check, ..Rule::DEFAULT };

@@ -1,8 +1,9 @@
 //! A claim whose volume is gone, or a volume that could not be reclaimed.
 
+use porthole_model::query::storage::{state_line, volume_status};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_lost as texts;
-use crate::model::query::storage::{state_line, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A claim waits for a volume, and no event explains it: its class binds at once, or it names one volume.
 
+use porthole_model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_pending as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,10 @@
 //! A claim waits for a `StorageClass` that does not exist.
 
 use porthole_catalogue::said::Said;
+use porthole_model::query::storage::{pending_claims, pending_event, state_line, storage_class};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_pending_class_missing as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -25,7 +25,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
             // A volume created by hand may name a class that has no object.
             let list = cluster.scope.covering(&Kind::StorageClass, None)?;
             let made = |kind| {
-                cluster.others_of(kind).any(|it| it.id.name == class || crate::model::query::storage::storage_class(it) == Some(class))
+                cluster.others_of(kind).any(|it| it.id.name == class || porthole_model::query::storage::storage_class(it) == Some(class))
             };
             if made(&Kind::StorageClass) || made(&Kind::PersistentVolume) {
                 return None;
@@ -37,7 +37,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
     let why = if near.is_empty() {
         say!(why_volume_only)
     } else {
-        say!(why_volume_only_not, class, near = crate::model::query::pods::list_names(near.into_iter()))
+        say!(why_volume_only_not, class, near = porthole_model::query::pods::list_names(near.into_iter()))
     };
     Some(
         Candidate::critical(say!(title, name, class))

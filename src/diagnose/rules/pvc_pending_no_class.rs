@@ -1,10 +1,10 @@
 //! A claim without a `StorageClass` needs a volume created by hand, and there is none.
 
 use porthole_catalogue::said::Said;
+use porthole_model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_pending_no_class as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

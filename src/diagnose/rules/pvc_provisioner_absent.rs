@@ -1,8 +1,9 @@
 //! A claim waits for an external provisioner that does not create its volume.
 
+use porthole_model::query::storage::{pending_claims, pending_event, state_line};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_provisioner_absent as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -18,9 +19,9 @@ pub(super) const RULE: Rule = Rule {
 const GRACE_SECS: i64 = 180;
 
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
-    let name = crate::model::query::storage::claim_name(claim);
+    let name = porthole_model::query::storage::claim_name(claim);
     let event = pending_event(cluster, claim).filter(|it| it.reason == "ExternalProvisioning")?;
-    let driver = crate::model::query::storage::event_driver(event)?;
+    let driver = porthole_model::query::storage::event_driver(event)?;
     let age = claim.known_at("summary.age").and_then(|it| porthole_base::time::parse_age(&it.value));
     if age.or(event.first_age_secs).is_some_and(|it| it < GRACE_SECS) {
         return None;
@@ -29,7 +30,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
     // Other provisioners have no such object: rancher.io/local-path. Source: kubernetes-csi.github.io, "CSIDriver Object".
     let drivers = cluster.scope.covering(&Kind::CSIDriver, None).filter(|_| driver.contains("csi"));
     let drivers = drivers.filter(|_| cluster.others_of(&Kind::CSIDriver).all(|it| it.id.name != driver));
-    let words = crate::model::query::storage::driver_name_parts(driver);
+    let words = porthole_model::query::storage::driver_name_parts(driver);
     let there = cluster.pods.values().find(|pod| words.iter().any(|word| pod.id.name.contains(word)));
     let why = if let Some(list) = drivers {
         evidence = evidence.and(list.span, say!(note_no_such));

@@ -1,11 +1,11 @@
 //! The provisioner of a claim's class tried to create the volume and failed.
 
 use porthole_catalogue::said::Said;
+use porthole_model::query::storage::{pending_claims, pending_event, state_line};
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_provisioning_failed as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Candidate> {
-    let name = crate::model::query::storage::claim_name(claim);
+    let name = porthole_model::query::storage::claim_name(claim);
     // Source: sig-storage-lib-external-provisioner controller/controller.go.
     let event = pending_event(cluster, claim).filter(|it| it.reason == "ProvisioningFailed" && !Said::ClassMissing.is_in(&it.message))?;
     Some(

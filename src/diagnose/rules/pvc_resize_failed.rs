@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::event::Event;
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::texts::rules_pvc_resize_failed as texts;
-use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

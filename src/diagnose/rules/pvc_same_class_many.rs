@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_same_class_many as texts;
-use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

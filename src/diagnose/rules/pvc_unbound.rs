@@ -1,11 +1,11 @@
 //! A pod cannot be scheduled because its claim has no volume, or does not exist.
 
 use porthole_catalogue::mention::mention;
+use porthole_model::query::storage::{claims_of, pending_claims};
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, with_verdict};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_pvc_unbound as texts;
-use crate::model::query::storage::{claims_of, pending_claims};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

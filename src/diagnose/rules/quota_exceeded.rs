@@ -1,9 +1,10 @@
 //! A `ResourceQuota` refuses pods that a controller wants to create.
 
+use porthole_model::quantity::milli;
+
 use crate::diagnose::families::refused_pods::{Refused, between, refused};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_quota_exceeded as texts;
-use crate::model::quantity::milli;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

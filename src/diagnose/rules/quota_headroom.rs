@@ -1,12 +1,12 @@
 //! A `ResourceQuota` has less than a tenth left.
 
 use porthole_base::span::Span;
+use porthole_model::graph::{Break, Reference};
+use porthole_model::quantity::milli;
+use porthole_model::query::services::{selector, selects_pods_of};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_quota_headroom as texts;
-use crate::model::graph::{Break, Reference};
-use crate::model::quantity::milli;
-use crate::model::query::services::{selector, selects_pods_of};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -6,12 +6,12 @@ mod script;
 use std::collections::BTreeMap;
 
 use porthole_base::strings::truncate;
+use porthole_model::spec::{Node, may_be_same_namespace};
 
 use self::request::{Request, Scope};
 use crate::diagnose::families::wiring::{described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_rbac_command_denied as texts;
-use crate::model::spec::{Node, may_be_same_namespace};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! The log of a program says that its service account lacks a right; the line holds all that a Role for it needs.
 
+use porthole_model::log_fact::LogFact;
+
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_rbac_forbidden_app as texts;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,14 +1,14 @@
 //! An event reports that a readiness probe failed.
 
 use porthole_catalogue::probe::{Answer, answer};
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::{Group, groups_with};
 
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::{is_recent, lasted_secs};
 use crate::diagnose::texts::rules_readiness_failing as texts;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{Group, groups_with};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

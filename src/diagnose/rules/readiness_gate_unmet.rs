@@ -1,9 +1,10 @@
 //! All containers of a pod are ready, but one of its readiness gates is not met.
 
+use porthole_model::query::workload::{Group, any_status, groups_by};
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_readiness_gate_unmet as texts;
-use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! A health check of the API server failed.
 
+use porthole_model::cluster::Check;
+use porthole_model::object_ref::NODE;
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_readyz_check_failed as texts;
-use crate::model::cluster::Check;
-use crate::model::object_ref::NODE;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

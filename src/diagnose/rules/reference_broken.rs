@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::graph::{Break, Reference, Relation, closest};
+use porthole_model::spec::Node;
+
 use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, describe, described, is_unchosen, is_working, list};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_reference_broken as texts;
-use crate::model::graph::{Break, Reference, Relation, closest};
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,5 +1,7 @@
 //! The requests to a route, a backend or a replica keep failing.
 
+use porthole_model::health::Health;
+
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::log_findings::{quote_error, unknown_error};
 use crate::diagnose::families::survey::survey;
@@ -8,7 +10,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::outage_of;
 use crate::diagnose::read::standing::requests::{Outage, pods_behind};
 use crate::diagnose::texts::rules_requests_failing as texts;
-use crate::model::health::Health;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,13 +3,14 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use porthole_model::graph::RouteNames;
+use porthole_model::identity::whole_of;
+
 use crate::diagnose::candidate::FailingCall;
 use crate::diagnose::families::survey::survey;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::requests::{destination, is_present, serving};
 use crate::diagnose::texts::rules_requests_slow as texts;
-use crate::model::graph::RouteNames;
-use crate::model::identity::whole_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

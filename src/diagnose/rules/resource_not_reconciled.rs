@@ -2,13 +2,13 @@
 
 use porthole_base::span::Span;
 use porthole_base::time::age;
+use porthole_model::status::State;
+use porthole_model::status::words::is_initial;
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_resource_not_reconciled as texts;
-use crate::model::status::State;
-use crate::model::status::words::is_initial;
 
 pub(super) const RULE: Rule = Rule { summary: texts::summary(), needs: "kubectl get KIND", depth: Depth::State, check, ..Rule::DEFAULT };
 

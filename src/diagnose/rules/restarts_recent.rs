@@ -3,6 +3,9 @@
 use std::collections::BTreeSet;
 
 use porthole_base::time::{DAY_SECS, HOUR_SECS};
+use porthole_model::pod::Container;
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::{Group, any_status, groups_by, workload_name};
 
 use crate::diagnose::families::last_run::back_off_secs;
 use crate::diagnose::families::lease_churn::{churning, restarting_holders};
@@ -13,9 +16,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::{ended_ago, recovered_secs, secs_to_outlive};
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_restarts_recent as texts;
-use crate::model::pod::Container;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{Group, any_status, groups_by, workload_name};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get pods", depth: Depth::State, phases: &[Phase::Run], check, ..Rule::DEFAULT };

@@ -1,11 +1,11 @@
 //! Pods of several workloads on one node restarted together: the node or its runtime was restarted.
 
 use porthole_base::time::age;
+use porthole_model::query::pods::pod_line;
 
 use crate::diagnose::families::reboot::{Reboot, WINDOW_SECS, reboot};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_restarts_synchronised as texts;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

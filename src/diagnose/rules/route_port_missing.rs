@@ -1,10 +1,11 @@
 //! An Ingress, a route or a webhook names a port that its Service does not have.
 
+use porthole_model::graph::{Break, Reference, Relation};
+
 use crate::diagnose::families::broken_names::{meant_port, printed_ports};
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_route_port_missing as texts;
-use crate::model::graph::{Break, Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,13 +1,14 @@
 //! A pod runs but is not ready long after its start, and nothing in the text explains it.
 
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::pods::{is_row_without_age, pod_status};
+use porthole_model::query::workload::{Group, groups_by};
+
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::probes::failed_probe;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_running_not_ready as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::pods::{is_row_without_age, pod_status};
-use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! docker:// on 1.24 or newer: the built-in shim is gone, so something else connects the kubelet to Docker.
 
+use porthole_model::node::Node;
+
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_runtime_dockershim as texts;
-use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,15 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::event::Event;
+use porthole_model::object_ref::NODE;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::workload::workload_of;
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::texts::rules_sandbox_again_and_again as texts;
-use crate::model::event::Event;
-use crate::model::object_ref::NODE;
-use crate::model::query::pods::pod_line;
-use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! Required anti-affinity: each replica needs a node of its own, and there are more replicas than nodes.
 
+use porthole_model::identity::WorkloadId;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sched_anti_affinity_replicas_gt_nodes as texts;
-use crate::model::identity::WorkloadId;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,13 @@
 //! The nodes that a pod may use have too little of a resource left, or too many pods.
 
+use porthole_model::quantity::format_quantity;
+use porthole_model::query::capacity::Room;
+use porthole_model::query::node_fit::request;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_sched_insufficient as texts;
-use crate::model::quantity::format_quantity;
-use crate::model::query::capacity::Room;
-use crate::model::query::node_fit::request;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

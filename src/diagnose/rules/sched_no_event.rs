@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::query::node_fit::untolerated;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::storage;
+use porthole_model::query::workload::workload_of;
+use porthole_model::scope::Listing;
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sched_no_event as texts;
-use crate::model::query::node_fit::untolerated;
-use crate::model::query::pods::pod_line;
-use crate::model::query::storage;
-use crate::model::query::workload::workload_of;
-use crate::model::scope::Listing;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,13 +1,13 @@
 //! No node has the labels that a pod's node selector or required node affinity asks for.
 
 use porthole_catalogue::scheduler::Detail;
+use porthole_model::query::node_choice::NodeChoice;
+use porthole_model::query::node_fit::{affinity, selector};
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::RefusalReason;
 use crate::diagnose::texts::rules_sched_node_selector_none as texts;
-use crate::model::query::node_choice::NodeChoice;
-use crate::model::query::node_fit::{affinity, selector};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,11 +1,12 @@
 //! A pod requests more of a resource than the largest node can allocate, so it can never be scheduled.
 
+use porthole_model::quantity::format_quantity;
+use porthole_model::query::node_fit::request;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_sched_request_exceeds_largest_node as texts;
-use crate::model::quantity::format_quantity;
-use crate::model::query::node_fit::request;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

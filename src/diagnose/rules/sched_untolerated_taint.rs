@@ -1,16 +1,16 @@
 //! The nodes that a pod may use have a taint that it does not tolerate, or are cordoned.
 
 use porthole_base::i18n::Text;
+use porthole_model::node::Node;
+use porthole_model::object_ref::NODE;
+use porthole_model::query::node_choice::NodeChoice;
+use porthole_model::query::node_fit::{selector, untolerated};
 
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, cordoned_matches, counts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::texts::rules_sched_untolerated_taint as texts;
-use crate::model::node::Node;
-use crate::model::object_ref::NODE;
-use crate::model::query::node_choice::NodeChoice;
-use crate::model::query::node_fit::{selector, untolerated};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use porthole_catalogue::scheduler::{Detail, RefusalReason};
+use porthole_model::query::pods::list_names;
+use porthole_model::query::storage::{places_of, places_of_volumes};
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, closed_home, counts, lacks_closed_node};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::refusal;
 use crate::diagnose::texts::rules_sched_volume_node_affinity as texts;
-use crate::model::query::pods::list_names;
-use crate::model::query::storage::{places_of, places_of_volumes};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,12 @@
 //! Pods are Pending, and no scheduler has handled them.
 
 use porthole_base::span::{Seen, Span};
+use porthole_model::component::Role;
+use porthole_model::query::pods::{on_lost_node, pod_line, pod_reason, pod_status};
+use porthole_model::query::workload::{Group, groups_by};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_scheduler_down_symptoms as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::{on_lost_node, pod_line, pod_reason, pod_status};
-use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

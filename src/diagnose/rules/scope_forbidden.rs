@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::strings::MASK;
+use porthole_model::cluster::{KubectlMessage, MessageClass};
 
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_scope_forbidden as texts;
-use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

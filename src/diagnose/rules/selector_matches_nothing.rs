@@ -1,10 +1,11 @@
 //! The selector of a monitor, a budget or a policy matches nothing, and its evident target is left out.
 
+use porthole_model::graph::{Reference, Relation};
+
 use crate::diagnose::families::selection::mismatch;
 use crate::diagnose::families::wiring::{described, is_unchosen};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_selector_matches_nothing as texts;
-use crate::model::graph::{Reference, Relation};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,14 +3,15 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::graph::Address;
+use porthole_model::log_fact::LogFact;
+
 use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::families::log_findings::{log_note, log_object};
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::edit::patch::target;
 use crate::diagnose::texts::rules_service_link_variable as texts;
-use crate::model::graph::Address;
-use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,12 @@
 //! A systemd unit that the cluster needs is stopped, disabled or masked. Nothing restarts it.
 
 use porthole_base::span::Span;
+use porthole_model::unit::{Activity, Unit, UnitState};
 
 use crate::diagnose::families::log_findings::excerpt;
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_service_stopped as texts;
-use crate::model::unit::{Activity, Unit, UnitState};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

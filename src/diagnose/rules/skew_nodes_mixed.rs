@@ -1,10 +1,11 @@
 //! Kubelets of several minor releases: an upgrade is in progress, or was never finished.
 
+use porthole_model::node::Node;
+
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_skew_nodes_mixed as texts;
-use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

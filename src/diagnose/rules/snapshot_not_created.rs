@@ -1,10 +1,10 @@
 //! A snapshot waits for a CSI driver that does not create it.
 
 use porthole_base::span::Span;
+use porthole_model::event::Event;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_snapshot_not_created as texts;
-use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

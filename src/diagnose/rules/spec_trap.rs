@@ -8,12 +8,12 @@ mod services;
 mod trap;
 
 use porthole_base::strings::truncate;
+use porthole_model::spec::is_placeholder;
 
 use self::trap::{Context, POD, Site, Trap};
 use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_spec_trap as texts;
-use crate::model::spec::is_placeholder;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! A control-plane node lacks the pod of one component, although the list shows the pods of the others.
 
+use porthole_model::component::Role;
+use porthole_model::query::pods::pod_line;
+use porthole_model::topology::ControlPlaneNode;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_static_pod_missing as texts;
-use crate::model::component::Role;
-use crate::model::query::pods::pod_line;
-use crate::model::topology::ControlPlaneNode;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

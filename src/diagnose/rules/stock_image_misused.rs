@@ -2,12 +2,13 @@
 
 mod images;
 
+use porthole_model::pod::is_token_path;
+use porthole_model::spec::Node;
+
 use self::images::{Image, User};
 use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_stock_image_misused as texts;
-use crate::model::pod::is_token_path;
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

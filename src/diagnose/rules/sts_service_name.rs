@@ -1,8 +1,9 @@
 //! A `StatefulSet` does not name the headless Service of its pods, so DNS has no names for them.
 
+use porthole_model::query::services::selects_pods_of;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sts_service_name as texts;
-use crate::model::query::services::selects_pods_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

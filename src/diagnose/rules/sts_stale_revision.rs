@@ -1,10 +1,11 @@
 //! A StatefulSet was changed, but waits for a failing pod of the old revision before it replaces any.
 //! Source: kubernetes.io, "Forced rollback" on the page about StatefulSet.
 
+use porthole_model::query::pods::pod_line;
+
 use crate::diagnose::families::wiring::SAME_WORKLOAD;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_sts_stale_revision as texts;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::span::Span;
+use porthole_model::component::Role;
+use porthole_model::query::services::on_cloud;
+use porthole_model::statement::Statement;
 
 use crate::diagnose::families::service_lb::{explains_own_pods, port_holder};
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_lb_pending as texts;
-use crate::model::component::Role;
-use crate::model::query::services::on_cloud;
-use crate::model::statement::Statement;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -61,7 +61,7 @@ fn of_conditions(conditions: &[&Statement<'_>]) -> Option<Candidate> {
 fn finding(input: &Input<'_>, service: &Other) -> Option<Candidate> {
     let kind = service.load_balancer_sign()?;
     let pending = service.has_load_balancer_address() == Some(false);
-    let is_warning = |it: &&crate::model::event::Event| it.kind == "Warning";
+    let is_warning = |it: &&porthole_model::event::Event| it.kind == "Warning";
     let event = input
         .events_about(&service.id)
         .filter(is_warning)

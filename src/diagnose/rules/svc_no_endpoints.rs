@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::order::Map;
 use porthole_base::span::Span;
+use porthole_model::query::pods::{on_lost_node, pod_line};
+use porthole_model::query::services::{is_external_name, may_select_any, pods_beside, selector, stopped_beside};
+use porthole_model::query::templates::Templates;
 
 use crate::diagnose::families::log_findings::log_proof;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_no_endpoints as texts;
-use crate::model::query::pods::{on_lost_node, pod_line};
-use crate::model::query::services::{is_external_name, may_select_any, pods_beside, selector, stopped_beside};
-use crate::model::query::templates::Templates;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! A Service and its pods declare different protocols for a port.
 
+use porthole_model::spec::ServicePort;
+
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_protocol_mismatch as texts;
-use crate::model::spec::ServicePort;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

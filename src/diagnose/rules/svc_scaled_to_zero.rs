@@ -1,12 +1,13 @@
 //! The workload that a Service selects is scaled to zero.
 
+use porthole_model::identity::is_dns_service;
+use porthole_model::query::replicas::{matches_pod, shown_selector};
+use porthole_model::query::services::{is_external_name, is_zero, selector, workloads_beside};
+use porthole_model::query::templates::{Template, Templates};
+use porthole_model::query::workload::workload_of;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_scaled_to_zero as texts;
-use crate::model::identity::is_dns_service;
-use crate::model::query::replicas::{matches_pod, shown_selector};
-use crate::model::query::services::{is_external_name, is_zero, selector, workloads_beside};
-use crate::model::query::templates::{Template, Templates};
-use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::health::Health;
+use porthole_model::query::services::{may_select_any, stopped_beside};
+use porthole_model::query::templates::Templates;
+use porthole_model::spec::Node;
+
 use crate::diagnose::families::selection::mismatch;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_selector_no_pods as texts;
-use crate::model::health::Health;
-use crate::model::query::services::{may_select_any, stopped_beside};
-use crate::model::query::templates::Templates;
-use crate::model::spec::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

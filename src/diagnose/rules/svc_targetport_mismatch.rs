@@ -1,14 +1,14 @@
 //! A Service targets a port that its pods do not have.
 
 use porthole_base::span::Seen;
+use porthole_model::graph::closest;
+use porthole_model::spec::{ContainerPort, Node, ServicePort};
 
 use crate::diagnose::families::broken_names::serves_clients;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{described, has_hidden_settings, is_working, mentions_port};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_svc_targetport_mismatch as texts;
-use crate::model::graph::closest;
-use crate::model::spec::{ContainerPort, Node, ServicePort};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,9 +1,10 @@
 //! kubectl does not trust the CA that signed the certificate of the API server.
 
+use porthole_model::cluster::MessageClass;
+
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_unknown_authority as texts;
-use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,12 +1,12 @@
 //! `kubectl top` shows a node or a pod at the limit of its CPU or memory.
 
 use porthole_base::span::Span;
+use porthole_model::node::Node;
+use porthole_model::quantity::milli;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::texts::rules_usage_at_limit as texts;
-use crate::model::node::Node;
-use crate::model::quantity::milli;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

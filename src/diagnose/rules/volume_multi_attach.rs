@@ -1,11 +1,12 @@
 //! A volume that only one node may attach is still attached to the node of the old pod.
 
+use porthole_model::query::pods::{pod_line, pod_status};
+use porthole_model::query::workload::workload_of;
+
 use crate::diagnose::families::node_trouble::out_of_service;
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_volume_multi_attach as texts;
-use crate::model::query::pods::{pod_line, pod_status};
-use crate::model::query::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -1,10 +1,11 @@
 //! A claim or volume is being deleted, but stays because something still uses it.
 
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::storage::{claims_of, state_line, volume_status};
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::recency::is_deletion_recent;
 use crate::diagnose::texts::rules_volume_terminating_stuck as texts;
-use crate::model::query::pods::pod_line;
-use crate::model::query::storage::{claims_of, state_line, volume_status};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

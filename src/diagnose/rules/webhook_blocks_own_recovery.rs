@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use porthole_catalogue::webhook_call::FailedCall;
+use porthole_model::event::Event;
+use porthole_model::identity::{Basis, serves};
 
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_webhook_blocks_own_recovery as texts;
-use crate::model::event::Event;
-use crate::model::identity::{Basis, serves};
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -4,12 +4,13 @@ mod names;
 
 use std::collections::BTreeMap;
 
+use porthole_model::graph::edit_distance;
+use porthole_model::spec::{Node, is_placeholder};
+
 use self::names::{ANNOTATIONS, DRIVERS, INGRESS_CLASSES, LABELS, NODE_LABELS};
 use crate::diagnose::families::wiring::{describe, described, is_unchosen, is_working};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_well_known_name_misspelt as texts;
-use crate::model::graph::edit_distance;
-use crate::model::spec::{Node, is_placeholder};
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get ingress,storageclass -o yaml", depth: Depth::Cause, check, ..Rule::DEFAULT };

@@ -1,11 +1,12 @@
 //! A ready pod keeps starting tasks, and no longer finishes any.
 
+use porthole_model::health::Health;
+use porthole_model::identity::whole_of;
+use porthole_model::provenance::Stall;
+
 use crate::diagnose::families::survey::survey;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_work_stalled as texts;
-use crate::model::health::Health;
-use crate::model::identity::whole_of;
-use crate::model::provenance::Stall;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

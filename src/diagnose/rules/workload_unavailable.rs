@@ -5,14 +5,14 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::span::Span;
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::pod_line;
+use porthole_model::workload::Replicas;
 
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_workload_unavailable as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::pod_line;
-use crate::model::workload::Replicas;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get deploy,sts,ds -A", depth: Depth::Outcome, check, ..Rule::DEFAULT };

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use porthole_base::time::age;
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::pod_line;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_workloads_restart_together as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::pod_line;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::query::pods::list_names;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::marks::Trouble;
-use crate::model::query::pods::list_names;
 
 /// Two can fail alike by chance, and their own titles say more.
 const MIN_WORKLOADS: usize = 3;

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::order::SharedSort;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::diagnose::result::incident::{Effect, Incident};
-use crate::model::object_ref::ObjectRef;
 
 /// Cells of one table row are at most this many bytes apart. A whole list of objects can be one line of JSON.
 const ROW_BYTES: u32 = 400;

@@ -10,6 +10,13 @@ use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
 use porthole_base::time::{Stamp, age};
 use porthole_catalogue::schema::Tag;
+use porthole_model::cluster::Cluster;
+use porthole_model::health::Health;
+use porthole_model::identity::{WorkloadId, is_same_host};
+use porthole_model::moment::{self, Grade, Moment, MomentKind};
+use porthole_model::object_ref::{NODE, ObjectRef};
+use porthole_model::pod::{BACK_OFF_CAP_SECS, Pod};
+use porthole_model::query::pods::{on_lost_node, pod_status};
 
 use crate::diagnose::command::Request;
 use crate::diagnose::families::hanging;
@@ -17,13 +24,6 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Confidence, Finding, Place, Severity, Step};
 use crate::diagnose::result::incident::Incident;
-use crate::model::cluster::Cluster;
-use crate::model::health::Health;
-use crate::model::identity::{WorkloadId, is_same_host};
-use crate::model::moment::{self, Grade, Moment, MomentKind};
-use crate::model::object_ref::{NODE, ObjectRef};
-use crate::model::pod::{BACK_OFF_CAP_SECS, Pod};
-use crate::model::query::pods::{on_lost_node, pod_status};
 
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;

@@ -7,18 +7,18 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::time::Stamp;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::health::Health;
+use porthole_model::identity::WorkloadId;
+use porthole_model::moment::{Grade, Moment, MomentKind, moments_of};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::provenance::EarlierState;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;
-use crate::model::cluster::Cluster;
-use crate::model::health::Health;
-use crate::model::identity::WorkloadId;
-use crate::model::moment::{Grade, Moment, MomentKind, moments_of};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::provenance::EarlierState;
 
 const MAX_MOMENTS: usize = 5;
 

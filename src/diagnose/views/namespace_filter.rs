@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::identity::role_of;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::Incident;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::identity::role_of;
-use crate::model::object_ref::ObjectRef;
 
 /// Whether an object runs the control plane, the network or DNS.
 pub(crate) fn is_of_platform(cluster: &Cluster, id: &ObjectRef) -> bool {

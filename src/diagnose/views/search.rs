@@ -8,6 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::command_line::CommandLine;
 use porthole_base::span::Span;
+use porthole_model::component::Role;
+use porthole_model::failed_read::FailedRead;
+use porthole_model::health::Health;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::POD;
+use porthole_model::pod::SHOWS_EVENTS;
+use porthole_model::pod_count::PodCount;
+use porthole_model::scope::Reach;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::advise::find_name;
@@ -19,14 +27,6 @@ use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Finding, Step};
 use crate::diagnose::texts::views_search as texts;
 use crate::diagnose::views::search::longer_tail::longer_tail;
-use crate::model::component::Role;
-use crate::model::failed_read::FailedRead;
-use crate::model::health::Health;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::POD;
-use crate::model::pod::SHOWS_EVENTS;
-use crate::model::pod_count::PodCount;
-use crate::model::scope::Reach;
 
 /// Kubernetes supports this many namespaces (kubernetes/community, `thresholds.md`). Each one costs several commands to build.
 const MAX_NAMESPACES: usize = 10_000;

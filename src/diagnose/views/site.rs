@@ -7,15 +7,15 @@ pub use porthole_catalogue::schema::Site;
 use porthole_catalogue::schema::Tag;
 use porthole_catalogue::target::Target;
 use porthole_catalogue::{Circumstances, find};
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::pod_reason;
 
 use crate::diagnose::families::service_log::{Duty, duty, node_of, units_down};
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::rule_with_id;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::pod_reason;
 
 /// The two ends of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use porthole_catalogue::Meaning;
 use porthole_catalogue::schema::Tag;
+use porthole_model::cluster::is_bare_value;
 
 use crate::diagnose::candidate::hazard::{Hazard, LastResort};
 use crate::diagnose::wording::Wording;
-use crate::model::cluster::is_bare_value;
 
 /// The fix, with unusual values quoted for a shell.
 pub(crate) fn fix(meaning: &Meaning, value: &dyn Fn(&str) -> Option<Wording>) -> Wording {

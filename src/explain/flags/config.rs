@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_model::cluster::{Cluster, Other};
 
 use crate::diagnose::result::finding::Evidence;
 use crate::explain::explanation::FlagNote;
 use crate::explain::flags::command::{Command, Given};
 use crate::explain::flags::{find, in_file, noted, risks_first};
-use crate::model::cluster::{Cluster, Other};
 
 /// Explains the known fields that the cluster's `ConfigMaps` set for a component; risks first.
 pub(crate) fn explain_config(component: &str, cluster: &Cluster) -> Vec<FlagNote> {

@@ -1,10 +1,10 @@
 //! Judges the values of etcd's flags.
 
 use porthole_base::{phrase, text};
+use porthole_model::topology::Quorum;
 
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;
-use crate::model::topology::Quorum;
 
 const GIB: u64 = 1 << 30;
 

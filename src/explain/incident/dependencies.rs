@@ -3,15 +3,15 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::workload::workload_name;
 
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::incident::stage::Stage;
 use crate::explain::incident::{Form, Group, Item, State};
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::workload_name;
 
 /// When a dependency is needed: the stage, and whether it comes last within it. Single variables are resolved after `envFrom`.
 /// Source: kubelet, `makeEnvironmentVariables`.
@@ -131,7 +131,7 @@ fn needed_by(cluster: &Cluster, pod: &Pod) -> Vec<Item> {
     if let Some(owner) = pod.owner.as_ref().map(|it| &it.value).filter(|owner| owner.kind != Kind::Node) {
         let (kind, name) = if of_deployment { (Kind::Deployment, workload_name(pod)) } else { (owner.kind.clone(), owner.name.as_str()) };
         let id = ObjectRef { kind, namespace: pod.id.namespace.clone(), name: name.to_owned() };
-        let replicas = cluster.others.get(&id).and_then(crate::model::cluster::Other::replicas);
+        let replicas = cluster.others.get(&id).and_then(porthole_model::cluster::Other::replicas);
         let state = replicas.map_or(State::NotShown, |it| match it.ready {
             ready if ready >= it.wanted => State::Done,
             0 => State::Failed,

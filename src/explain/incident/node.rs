@@ -7,19 +7,19 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Placement;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::{replica_set, workload_name};
 
 use crate::diagnose::command::command;
 use crate::diagnose::families::hanging::of_stateful_set;
 use crate::diagnose::result::finding::Finding;
 use crate::explain::incident::{Form, Group, Item, State};
 use crate::explain::words::ago;
-use crate::model::cluster::Cluster;
-use crate::model::component::Placement;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::{replica_set, workload_name};
 
 /// Maximum number of nodes, or of pods on one node, that are shown by name.
 const MAX_ITEMS: usize = 12;

@@ -3,11 +3,11 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::explain::incident::{Form, Group, Item, State};
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
 
 /// Maximum number of items shown.
 const MAX_ITEMS: usize = 8;

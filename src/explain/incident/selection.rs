@@ -1,10 +1,10 @@
 //! Filters the picture of an incident down to the selected part.
 
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::explain::incident::{Form, Group, Item};
 use crate::explain::inspection::Inspection;
-use crate::model::object_ref::ObjectRef;
 
 /// The groups that concern a part. A lone item is left out: the diagram and the findings show it.
 pub fn groups_about(groups: &[Group], part: &Inspection) -> Vec<Group> {

@@ -1,8 +1,9 @@
 //! The stages of a pod's startup.
 
+use porthole_model::object_ref::ObjectRef;
+
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::marks::StartStep;
-use crate::model::object_ref::ObjectRef;
 
 /// Ordered as the stages happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -13,17 +13,17 @@ use porthole_base::pod_status::PodState;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_catalogue::probe::Probe;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::{Container, Pod};
+use porthole_model::query::pods::pod_status;
+use porthole_model::statement::{Carrier, Statement, statements_about};
 
 use crate::diagnose::read::standing::is_old;
 use crate::diagnose::result::finding::Finding;
 use crate::explain::incident::stage::{Stage, failed_stage};
 use crate::explain::incident::{Form, Group, Item, State, dependencies};
 use crate::explain::words::ago;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Container, Pod};
-use crate::model::query::pods::pod_status;
-use crate::model::statement::{Carrier, Statement, statements_about};
 
 /// Each stage with its name and description.
 const STAGES: [(Stage, Text, Text); 10] = [

@@ -5,18 +5,18 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::phrase;
+use porthole_model::cluster::{Cluster, MessageClass, Other};
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::replicas::{pods_behind, shown_selector};
+use porthole_model::query::storage::{claims_of, event_driver, pending_event, storage_class, volume_status as phase};
+use porthole_model::topology::Presence;
 
 use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::families::kubectl_errors;
 use crate::diagnose::result::finding::Finding;
 use crate::explain::incident::{Form, Group, Item, State};
-use crate::model::cluster::{Cluster, MessageClass, Other};
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::replicas::{pods_behind, shown_selector};
-use crate::model::query::storage::{claims_of, event_driver, pending_event, storage_class, volume_status as phase};
-use crate::model::topology::Presence;
 
 /// The chain for a finding, if its subject has one.
 pub(crate) fn group(cluster: &Cluster, root: &Finding) -> Option<Group> {

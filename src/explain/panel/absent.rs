@@ -1,16 +1,16 @@
 //! Explains an object that the text names without showing it: missing, or just not pasted.
 
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::Break;
+use porthole_model::health::Health;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::explain::incident::dependencies::missing;
 use crate::explain::incident::start::sources;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::unknown;
-use crate::model::cluster::Cluster;
-use crate::model::graph::Break;
-use crate::model::health::Health;
-use crate::model::object_ref::ObjectRef;
 
 const MAX_PODS: usize = 100;
 

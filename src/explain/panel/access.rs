@@ -2,16 +2,16 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::cluster::{Cluster, Endpoint};
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::{pod_line, pods_of};
+use porthole_model::scope::Reach;
 
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;
-use crate::model::cluster::{Cluster, Endpoint};
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::{pod_line, pods_of};
-use crate::model::scope::Reach;
 
 /// Explains kubectl. That it printed anything proves that an API server answered.
 pub(crate) fn kubectl(draft: &mut Draft<'_>) {

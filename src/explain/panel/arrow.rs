@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_model::graph::{Reference, Relation, State};
+use porthole_model::part::PartId;
 
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
 use crate::explain::panel::unknown;
-use crate::model::graph::{Reference, Relation, State};
-use crate::model::part::PartId;
 
 /// An event can repeat a link many times.
 const MAX_PROOFS: usize = 4;

@@ -4,20 +4,20 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_model::cluster::{Cluster, Inference};
+use porthole_model::component::Role;
+use porthole_model::hosting::hosting;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::products;
+use porthole_model::query::pods::{pod_line, pod_status};
+use porthole_model::topology::{ControlPlaneNode, Presence};
 
 use crate::diagnose::command::command;
 use crate::explain::articles::article_for;
 use crate::explain::flags::config::explain_config;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, pod, quorum, sentences, unknown};
-use crate::model::cluster::{Cluster, Inference};
-use crate::model::component::Role;
-use crate::model::hosting::hosting;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::products;
-use crate::model::query::pods::{pod_line, pod_status};
-use crate::model::topology::{ControlPlaneNode, Presence};
 
 /// Explains a component, by product id, on a node.
 pub(crate) fn component(draft: &mut Draft<'_>, product: &str, node: &str) {

@@ -5,6 +5,9 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::diagnose::command::fit_all;
 use crate::diagnose::result::finding::{Evidence, Finding, Severity, Step};
@@ -13,9 +16,6 @@ use crate::explain::explanation::{Explanation, FlagNote};
 use crate::explain::inspection::{FactSection, Inspection, Tone};
 use crate::explain::panel::sentences;
 use crate::explain::panel::tone::pod_tone;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Maximum number of evidence lines shown.

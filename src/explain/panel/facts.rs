@@ -13,16 +13,16 @@ use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Seen;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::{Condition, Pod};
+use porthole_model::query::pods::{on_lost_node, pod_status};
 
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::sentences;
 use crate::explain::panel::tone::{pod_tone, tone};
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::pod::{Condition, Pod};
-use crate::model::query::pods::{on_lost_node, pod_status};
 
 /// Maximum number of items in a list.
 const MAX_ITEMS: usize = 60;

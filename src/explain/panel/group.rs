@@ -3,6 +3,13 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::{UNKNOWN_KIND, whole_of};
+use porthole_model::node::Node;
+use porthole_model::node_group::value;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::list_names;
 
 use crate::diagnose::command::command;
 use crate::diagnose::families::pod_placement::place_pods;
@@ -11,13 +18,6 @@ use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{list, node_link, pod_list};
 use crate::explain::panel::{areas, object, pod, unknown};
-use crate::model::cluster::Cluster;
-use crate::model::identity::{UNKNOWN_KIND, whole_of};
-use crate::model::node::Node;
-use crate::model::node_group::value;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::list_names;
 
 /// Explains the group of objects that share the value `name` of the property `by`.
 pub(crate) fn group(draft: &mut Draft<'_>, by: &str, name: &str) {

@@ -5,18 +5,18 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::Relation;
+use porthole_model::identity::{Basis, identify};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::query::pods::list_names;
+use porthole_model::recognise::images_of;
+use porthole_model::records::{custom_kinds, record};
+use porthole_model::spec::Spec;
 
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::object::owned_pods;
-use crate::model::cluster::Cluster;
-use crate::model::graph::Relation;
-use crate::model::identity::{Basis, identify};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::query::pods::list_names;
-use crate::model::recognise::images_of;
-use crate::model::records::{custom_kinds, record};
-use crate::model::spec::Spec;
 
 pub(super) fn add(draft: &mut Draft<'_>, part: &PartId) {
     let cluster = draft.cluster();

@@ -4,6 +4,12 @@ use std::collections::BTreeMap;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::pod_status;
+use porthole_model::topology::{ControlPlaneNode, Presence};
 
 use crate::diagnose::command::command;
 use crate::explain::glossary::{TermKind, term_meaning};
@@ -11,12 +17,6 @@ use crate::explain::panel::component::heartbeat_elsewhere;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, sentences, unknown};
 use crate::explain::words::span_of;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::pod_status;
-use crate::model::topology::{ControlPlaneNode, Presence};
 
 const CONTROL_PLANE: [(Role, &str); 4] = [
     (Role::ApiServer, "kube-apiserver"),

@@ -3,6 +3,9 @@
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_model::cluster::Other;
+use porthole_model::identity::UNKNOWN_KIND;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::flags::config;
@@ -10,9 +13,6 @@ use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::absent::absent;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, sentences};
-use crate::model::cluster::Other;
-use crate::model::identity::UNKNOWN_KIND;
-use crate::model::object_ref::ObjectRef;
 
 /// Maximum number of fields shown.
 const MAX_FIELDS: usize = 8;

@@ -4,6 +4,12 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
+use porthole_model::component::{Certainty, Placement, Role};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::{Container, Pod};
+use porthole_model::products;
+use porthole_model::query::pods::{member_of, pod_line, pod_reason, pod_status, pods_of};
+use porthole_model::topology::Presence;
 
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::articles::named;
@@ -13,12 +19,6 @@ use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, object, quorum, sentences};
 use crate::explain::words::role;
-use crate::model::component::{Certainty, Placement, Role};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Container, Pod};
-use crate::model::products;
-use crate::model::query::pods::{member_of, pod_line, pod_reason, pod_status, pods_of};
-use crate::model::topology::Presence;
 
 /// The id of the article on a pod's state, or of the general one. The `NotReady` article is about nodes, so it is skipped.
 fn article(pod: &Pod) -> &'static str {

@@ -2,17 +2,17 @@
 
 use porthole_base::i18n::thousands;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Placement;
+use porthole_model::pod::Pod;
+use porthole_model::products;
+use porthole_model::query::pods::pod_line;
+use porthole_model::records::{naming_record, record, record_of_pod};
 
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{pod, sentences, unknown};
 use crate::explain::words::role;
-use crate::model::cluster::Cluster;
-use crate::model::component::Placement;
-use crate::model::pod::Pod;
-use crate::model::products;
-use crate::model::query::pods::pod_line;
-use crate::model::records::{naming_record, record, record_of_pod};
 
 /// Explains a product by its id.
 pub(crate) fn product(draft: &mut Draft<'_>, id: &str) {

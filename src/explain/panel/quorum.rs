@@ -2,13 +2,13 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::pod_line;
+use porthole_model::topology::{EtcdLayout, Presence, Quorum};
 
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::pod_line;
-use crate::model::topology::{EtcdLayout, Presence, Quorum};
 
 /// Explains the quorum.
 pub(crate) fn quorum(draft: &mut Draft<'_>) {

@@ -2,14 +2,14 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::component::Placement;
+use porthole_model::part::Section;
+use porthole_model::pod::Pod;
 
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{node, sentences};
 use crate::explain::words;
-use crate::model::component::Placement;
-use crate::model::part::Section;
-use crate::model::pod::Pod;
 
 /// Explains a section of the cluster, or of the node `of`.
 pub(crate) fn section(draft: &mut Draft<'_>, of: &str, section: Section) {

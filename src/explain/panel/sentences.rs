@@ -3,15 +3,15 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::i18n::thousands;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::event::Event;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::{pod_status, pods_of};
+use porthole_model::topology::{EtcdLayout, Quorum};
 
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::{ago, span_of};
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::event::Event;
-use crate::model::pod::Pod;
-use crate::model::query::pods::{pod_status, pods_of};
-use crate::model::topology::{EtcdLayout, Quorum};
 
 const DAY: i64 = 86_400;
 

@@ -1,9 +1,10 @@
 //! Maps the health of an object to the tone in which it is shown.
 
+use porthole_model::cluster::Cluster;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::on_lost_node;
+
 use crate::explain::inspection::Tone;
-use crate::model::cluster::Cluster;
-use crate::model::pod::Pod;
-use crate::model::query::pods::on_lost_node;
 
 /// The status of a pod on a lost node is out of date, however good it looks.
 pub(crate) fn pod_tone(cluster: &Cluster, pod: &Pod) -> Tone {

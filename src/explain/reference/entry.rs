@@ -3,6 +3,7 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_model::records::{Record, custom_kinds, record_named, records};
 
 use crate::diagnose::definition::Rule;
 use crate::diagnose::render::entry::texts;
@@ -13,7 +14,6 @@ use crate::explain::components::facts;
 use crate::explain::flags::{NO_DEFAULT, knows, look_up};
 use crate::explain::glossary::{TermKind, meanings, term_meaning};
 use crate::explain::reference::{Group, topic};
-use crate::model::records::{Record, custom_kinds, record_named, records};
 
 /// Label of the consequences.
 pub const WITHOUT: Text = text!("Why it matters", "为什么重要");

@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::query::pods::list_names;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::verdict::Verdict;
@@ -10,8 +12,6 @@ use crate::diagnose::views::search::Search;
 use crate::export::composer::Composer;
 use crate::export::next_step::{Case, NextStep};
 use crate::export::words;
-use crate::model::cluster::Cluster;
-use crate::model::query::pods::list_names;
 
 impl Composer<'_> {
     pub(super) fn begin_cluster(&mut self, cluster: &Cluster, diagnosis: &Diagnosis) {

@@ -6,6 +6,12 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::whole_of;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::rollout::Rollouts;
+use porthole_model::spec::Node;
 
 use crate::diagnose::advise::change::describe_rollout;
 use crate::explain::inspection::Value;
@@ -14,12 +20,6 @@ use crate::export::clean::printable;
 use crate::export::compose::assistant::Source;
 use crate::export::composer::{Composer, MAX_QUOTED_CHARS};
 use crate::export::document::{Block, Quotation};
-use crate::model::cluster::Cluster;
-use crate::model::identity::whole_of;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::rollout::Rollouts;
-use crate::model::spec::Node;
 use crate::report::Report;
 
 /// Events in the context of an error.

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::change::Change;
+use porthole_model::cluster::Cluster;
 
 use crate::diagnose::families::log_findings::NO_LOG;
 use crate::diagnose::result::diagnosis::Diagnosis;
@@ -19,8 +21,6 @@ use crate::export::document::Block;
 use crate::export::line::Quote;
 use crate::export::proof::unnamed_error;
 use crate::export::words;
-use crate::model::change::Change;
-use crate::model::cluster::Cluster;
 use crate::report::Report;
 use crate::report::excerpt::is_excerpt;
 

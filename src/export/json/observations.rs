@@ -1,13 +1,13 @@
 //! Failing requests and recent changes in the JSON report.
 
+use porthole_model::cluster::Cluster;
+use porthole_model::rollout::template::Difference;
+use porthole_model::rollout::{Rollout, Rollouts};
 use serde::Serialize;
 
 use crate::diagnose::read::standing::requests::{Outage, outages};
 use crate::export::json::object;
 use crate::export::json::schema::ObjectJson;
-use crate::model::cluster::Cluster;
-use crate::model::rollout::template::Difference;
-use crate::model::rollout::{Rollout, Rollouts};
 
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]

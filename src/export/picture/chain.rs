@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+
 use crate::export::picture::locate::Located;
 use crate::layout::diagram::chips::heading_rect;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Drawn, Format, Part, Scene, Shape};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// Maximum number of markers for one step, which may cover hundreds of similar pods.
 const MAX_MARKERS: usize = 6;

@@ -4,6 +4,8 @@ use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::text;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::diagnose::recovery::State;
@@ -11,8 +13,6 @@ use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::export::picture::fates::Fates;
 use crate::export::picture::mark::Mark;
 use crate::layout::scene::{Format, Health, Part, Shape};
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
 
 /// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -132,12 +132,12 @@ fn words(trend: Trend, fate: ObjectChange, count: usize) -> Phrase {
 mod tests {
     use porthole_base::i18n::Lang;
     use porthole_base::order::Map;
+    use porthole_model::part::PartId;
 
     use super::*;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
     use crate::layout::geometry::Rect;
-    use crate::model::part::PartId;
 
     #[test]
     fn a_mark_shows_the_worst_change_of_a_part() {

@@ -8,13 +8,13 @@ use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::text;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::compare::comparison::Trend;
 use crate::export::picture::mark::Mark;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::scene::Part;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::whatif::{Course, Fate};
 
 /// The fate of each affected object.

@@ -1,11 +1,11 @@
 //! Finds a part in a scene, even if it was selected in a different scene.
 
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::layout::geometry::Rect;
 use crate::layout::scene::Scene;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// A part, or a square in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

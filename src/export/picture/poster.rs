@@ -2,6 +2,8 @@
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
+use porthole_model::part::PartId;
+use porthole_model::query::pods::list_names;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Severity;
@@ -24,8 +26,6 @@ use crate::layout::diagram::chips::group;
 use crate::layout::diagram::level::Level;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
-use crate::model::part::PartId;
-use crate::model::query::pods::list_names;
 
 const MARGIN: f32 = 24.0;
 /// The width of a poster whose scene is narrower.
@@ -196,7 +196,7 @@ fn subject(scene: &Scene, cluster: Option<&str>, lang: Lang) -> Option<Phrase> {
     let namespaces: Vec<&str> = scene.parts.iter().filter_map(namespace_of).collect();
     let level = Level::of_scene(scene);
     if let Some(Level::Product(id)) = &level {
-        return Some(Phrase::untranslated(crate::model::products::name(id)));
+        return Some(Phrase::untranslated(porthole_model::products::name(id)));
     }
     if level == Some(Level::Cluster) || scene.parts.iter().any(|part| matches!(part.id, PartId::Node(_))) {
         return Some(cluster.map_or_else(

@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::text;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::views::alike::other_roots;
@@ -13,7 +14,6 @@ use crate::export::short::says_impact;
 use crate::layout::diagram::{DiagramRequest, diagram_request, draw};
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Scene};
-use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 
 /// The objects of a finding that are tried as the place of its number.

@@ -3,6 +3,7 @@
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_model::part::PartId;
 
 use crate::export::svg::icon;
 use crate::export::svg::labels::{health, presence};
@@ -10,7 +11,6 @@ use crate::export::svg::shapes::{circle, path};
 use crate::export::svg::tree::Svg;
 use crate::layout::diagram::level::Level;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
-use crate::model::part::PartId;
 
 /// Each symbol fits into 24 × 20 pixels.
 pub fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {

@@ -1,6 +1,7 @@
 //! The areas of the diagram, the two ends of a broken reference, and the labels of lines.
 
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::cells;
@@ -12,7 +13,6 @@ use crate::layout::diagram::chips::{SMALL, heading_end, heading_rect};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::{BOLD, ems};
 use crate::layout::scene::{Caption, Part, Scene};
-use crate::model::part::PartId;
 
 pub(super) fn band(scene: &Scene, part: &Part, lang: Lang) -> Svg {
     // The band around the namespaces or the map of the cluster level only groups them.

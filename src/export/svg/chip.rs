@@ -1,6 +1,7 @@
 //! A chip of the diagram: its state, title and detail, shortened to its width.
 
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::cells;
@@ -12,7 +13,6 @@ use crate::layout::diagram::chips::{HIGH, LOW, SMALL};
 use crate::layout::diagram::close_chip;
 use crate::layout::measure::{BOLD, ems, truncate_to_width};
 use crate::layout::scene::{Caption, Drawn, Health, Part, Symbol};
-use crate::model::part::PartId;
 
 /// Where the text begins, after the icon.
 pub const INDENT: f32 = 31.0;

@@ -1,6 +1,7 @@
 //! Paints edges: rounded corners or curves, an arrowhead, and a cross on a broken edge.
 
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::parts::{classes, health_class};
@@ -9,7 +10,6 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{DETAIL, caption_ems};
 use crate::layout::scene::{Caption, Edge, Health, Scene};
-use crate::model::part::PartId;
 
 const CORNER: f32 = 10.0;
 

@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::order::SharedSort;
+use porthole_model::part::PartId;
 
 use crate::export::captions;
 use crate::export::svg::chip::fit;
@@ -11,7 +12,6 @@ use crate::layout::diagram::chips::SMALL;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{BOLD, HEAVY, ems};
 use crate::layout::scene::{Health, Part, Scene};
-use crate::model::part::PartId;
 
 const SEGMENT: f32 = 28.0;
 const SEGMENT_GAP: f32 = 8.0;

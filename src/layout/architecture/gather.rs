@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_model::node::Node;
+use porthole_model::part::PartId;
+use porthole_model::scope::Reach;
+use porthole_model::topology::Presence;
 
 use crate::layout::architecture::plan::Entry;
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Drawn, Health};
-use crate::model::node::Node;
-use crate::model::part::PartId;
-use crate::model::scope::Reach;
-use crate::model::topology::Presence;
 use crate::report::Report;
 
 /// kubectl and the address. The address is "not shown" if there is output of kubectl, but none of `cluster-info`.

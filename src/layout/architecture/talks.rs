@@ -1,11 +1,12 @@
 //! The purpose and port of each edge: from the text, else the default documented by Kubernetes.
 //! Source of the defaults: kubernetes.io, "Ports and Protocols".
 
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::scene::{Caption, Scene};
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// Sets the purpose of every edge.
 pub(crate) fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {

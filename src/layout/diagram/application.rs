@@ -12,6 +12,7 @@ mod replicas;
 mod subject;
 
 use porthole_base::i18n::Text;
+use porthole_model::object_ref::ObjectRef;
 
 use self::panel::{Panel, Strip};
 pub(super) use self::reason::{Reason, add_reason};
@@ -30,7 +31,6 @@ use crate::layout::diagram::{Line, stacked};
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Face, Format, Health, Scene, Shape, Symbol};
-use crate::model::object_ref::ObjectRef;
 
 const STAGES_HEIGHT: f32 = 42.0;
 /// The least width of the stage that fails, which is always named.

@@ -3,6 +3,8 @@
 
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::card::ObjectCard;
@@ -10,8 +12,6 @@ use crate::layout::diagram::chips::{GAP, LOW, grid, group, limited, per_row, wor
 use crate::layout::diagram::focus::Focus;
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Caption, Drawn, Part, Shape, Symbol};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// The group of the chips and their heading.
 const ARRIVAL: &str = "arrival";

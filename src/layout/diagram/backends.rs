@@ -2,6 +2,8 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -12,8 +14,6 @@ use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::scene::{Caption, Drawn, Edge, Health, Shape, Symbol};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// Room for the lines at the left of the pods.
 const INDENT: f32 = 64.0;

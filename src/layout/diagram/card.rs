@@ -12,15 +12,15 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::records::Record;
 
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::healthy_fold;
 use crate::layout::health::Readiness;
 use crate::layout::scene::{Caption, Drawn, Health, Symbol};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::records::Record;
 
 /// A group lists this many objects, the most urgent first, so that findings and searches lead to it.
 const MAX_GROUPED_OBJECTS: usize = 400;

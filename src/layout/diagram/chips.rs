@@ -1,6 +1,8 @@
 //! The sizes of chips and bands, rows of chips, and the chip that stands for the folded rest.
 
 use porthole_base::i18n::Phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -8,8 +10,6 @@ use crate::layout::diagram::card::ObjectCard;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{BOLD, caption_ems};
 use crate::layout::scene::{Caption, Cells, Health, Part, Scene, Shape};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// Height of a chip with one line.
 pub const LOW: f32 = 32.0;

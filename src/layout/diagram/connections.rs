@@ -6,6 +6,10 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_model::component::Role;
+use porthole_model::part::PartId;
+use porthole_model::products;
+use porthole_model::records::record;
 
 use crate::layout::diagram::chips::{SMALL, group, heading_rect, words};
 use crate::layout::diagram::overview;
@@ -13,10 +17,6 @@ use crate::layout::diagram::wires::{Wire, connect, covered_by};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::caption_ems;
 use crate::layout::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};
-use crate::model::component::Role;
-use crate::model::part::PartId;
-use crate::model::products;
-use crate::model::records::record;
 
 /// One end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,6 +5,10 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Text;
 use porthole_base::order::SharedSort;
 use porthole_base::{phrase, text};
+use porthole_model::component::Role;
+use porthole_model::hosting::{Hosting, hosting, neutral_store_name};
+use porthole_model::part::{PartId, Section};
+use porthole_model::topology::{EtcdLayout, Quorum};
 
 use crate::layout::architecture::gather::{entry, etcd_address, quorum};
 use crate::layout::architecture::plan::Entry;
@@ -25,10 +29,6 @@ use crate::layout::health::Ranked;
 use crate::layout::natural::compare_names;
 use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape, Symbol};
 use crate::layout::site::Site;
-use crate::model::component::Role;
-use crate::model::hosting::{Hosting, hosting, neutral_store_name};
-use crate::model::part::{PartId, Section};
-use crate::model::topology::{EtcdLayout, Quorum};
 use crate::report::Report;
 
 const MIN_COLUMN: f32 = 180.0;

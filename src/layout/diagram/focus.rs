@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::{PartId, Section};
 
 use crate::diagnose::result::diagnosis::Limit;
 use crate::diagnose::result::finding::Finding;
@@ -12,8 +14,6 @@ use crate::diagnose::views::alike;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::{DiagramRequest, faults_only, level};
 use crate::layout::site::{Site, Whereabouts, whereabouts};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::{PartId, Section};
 use crate::report::Report;
 
 /// An incident can have thousands of findings and objects. Only the first few are used.

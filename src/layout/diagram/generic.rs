@@ -3,6 +3,8 @@
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::diagnose::result::finding::Finding;
 use crate::layout::canvas::Canvas;
@@ -18,8 +20,6 @@ use crate::layout::diagram::wires::{Wire, connect};
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::scene::{Drawn, Head, Health, Scene, Shape, Symbol};
 use crate::layout::site::{Site, Whereabouts, whereabouts};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::report::Report;
 
 /// A site with its product id, its name and a description of its role.

@@ -1,13 +1,13 @@
 //! The card for a cause that is absent from the cluster, such as a network plugin that was never installed.
 
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::explain::articles::article_for;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::scene::{Drawn, Health, Symbol};
-use crate::model::object_ref::ObjectRef;
 
 /// It has no object of its own, so it stands for the cluster.
 pub(super) fn card(focus: &Focus<'_>) -> Option<ObjectCard> {

@@ -5,6 +5,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::component::Role;
 
 use crate::layout::architecture::gather::notes;
 use crate::layout::canvas::Canvas;
@@ -28,7 +29,6 @@ use crate::layout::geometry::Size;
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Scene, Symbol};
 use crate::layout::site::Site;
-use crate::model::component::Role;
 
 /// The rows of a shelf. The cluster level has the rest.
 const MAX_ROWS: usize = 7;

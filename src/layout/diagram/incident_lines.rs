@@ -4,6 +4,8 @@
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_model::component::Role;
+use porthole_model::part::PartId;
 
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::nodes::kubelet_id;
@@ -12,8 +14,6 @@ use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 use crate::layout::site::{Site, Whereabouts, of_object};
-use crate::model::component::Role;
-use crate::model::part::PartId;
 use crate::report::Report;
 
 /// More lines than these would hide the picture.

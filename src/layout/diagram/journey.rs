@@ -1,5 +1,7 @@
 //! The parts that a command or a request passes, with the cards and lines of the levels and more room between them.
 
+use porthole_model::part::PartId;
+
 use crate::explain::journey::{Actor, Hop, Journey};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -7,7 +9,6 @@ use crate::layout::diagram::chips::{HEADING, HIGH, PAD, group, words};
 use crate::layout::diagram::wires::{Wire, connect};
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::scene::{Drawn, Face, Format, Health, Scene, Shape, Symbol};
-use crate::model::part::PartId;
 
 const CARD_WIDTH: f32 = 172.0;
 const COLUMN_PITCH: f32 = 204.0;

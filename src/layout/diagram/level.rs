@@ -3,13 +3,13 @@
 //! The level that the user has chosen is stored among the opened chips of a request, which makes it part of the page's address.
 
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::layout::diagram::chips::group;
 use crate::layout::diagram::{DiagramRequest, overview};
 use crate::layout::objects::object_ref;
 use crate::layout::scene::{Part, Scene, Shape};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Level {
@@ -109,7 +109,7 @@ impl Level {
         let level = match (&part.id, part.shape) {
             (id @ PartId::Group { .. }, Shape::Band) if part.parent.is_some() => Self::of_chip(id)?,
             (PartId::Node(_), _) => Self::Nodes,
-            (PartId::Product(id), _) if crate::model::products::product(id)?.role.is_core() => Self::Nodes,
+            (PartId::Product(id), _) if porthole_model::products::product(id)?.role.is_core() => Self::Nodes,
             (PartId::Product(id), _) => Self::Product(id.clone()),
             (PartId::Pod(id), Shape::App(face)) if face.symbol.is_workload() && part.presence == crate::layout::scene::Drawn::Seen => {
                 Self::Workload(id.clone())

@@ -7,6 +7,9 @@ use porthole_base::i18n::thousands;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::{PartId, Section};
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -23,9 +26,6 @@ use crate::layout::geometry::Rect;
 use crate::layout::health::{Ranked, Readiness, pod_health};
 use crate::layout::nodes::capacity::{Meter, meters};
 use crate::layout::scene::{Caption, Face, Head, Health, Shape};
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::{PartId, Section};
 
 const MIN_PANEL: f32 = 225.0;
 const MIN_AGENT: f32 = 135.0;

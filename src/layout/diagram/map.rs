@@ -27,6 +27,8 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use porthole_base::phrase;
+use porthole_model::part::PartId;
+use porthole_model::records::naming_record;
 
 pub(super) use self::inventory::Inventory;
 use crate::layout::canvas::Canvas;
@@ -46,8 +48,6 @@ use crate::layout::diagram::{Line, ghost, stacked};
 use crate::layout::geometry::Size;
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Drawn, Health, Scene};
-use crate::model::part::PartId;
-use crate::model::records::naming_record;
 
 /// How many plans are tried.
 const MAX_PLANS: usize = 13;

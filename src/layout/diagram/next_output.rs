@@ -3,6 +3,8 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::part::PartId;
+use porthole_model::query::pods::pod_status;
 
 use crate::diagnose::command::Command;
 use crate::layout::architecture::gather::notes;
@@ -10,8 +12,6 @@ use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::scene::{Caption, Drawn, Health};
-use crate::model::part::PartId;
-use crate::model::query::pods::pod_status;
 use crate::report::Report;
 
 /// Beside nodes, it matters more that the pods are only those of some namespaces.

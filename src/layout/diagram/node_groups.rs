@@ -3,6 +3,10 @@
 use std::collections::BTreeMap;
 
 use porthole_base::order::SharedSort;
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::node_group;
+use porthole_model::part::PartId;
 
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -14,10 +18,6 @@ use crate::layout::health::Ranked;
 use crate::layout::natural::compare_names;
 use crate::layout::request::Grouping;
 use crate::layout::scene::Caption;
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::node_group;
-use crate::model::part::PartId;
 
 /// A property with more values does not group the nodes.
 const MAX_GROUPS: usize = 100;

@@ -4,20 +4,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::order::{Set, SharedSort};
+use porthole_model::cluster::Cluster;
+use porthole_model::component::{Placement, Role};
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::products;
+use porthole_model::topology::Presence;
 
 use crate::layout::diagram::Survey;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::{of_pod, of_pods};
 use crate::layout::health::{Ranked, pod_health};
 use crate::layout::scene::{Caption, Drawn, Symbol};
-use crate::model::cluster::Cluster;
-use crate::model::component::{Placement, Role};
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
-use crate::model::products;
-use crate::model::topology::Presence;
 
 /// A card that is placed by counting lists the pods of all nodes, so with more nodes their product is drawn once.
 const MAX_COUNTED_NODES: usize = 200;

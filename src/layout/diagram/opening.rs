@@ -4,6 +4,12 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::records::{drawn_role, record_named};
+use porthole_model::scope::Reach;
+use porthole_model::topology::Presence;
 
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::level::Level;
@@ -13,12 +19,6 @@ use crate::layout::diagram::{application, generic};
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Drawn, Part, Scene, Shape};
 use crate::layout::site::Site;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::records::{drawn_role, record_named};
-use crate::model::scope::Reach;
-use crate::model::topology::Presence;
 
 /// The levels to try. The first that shows every step of the incident is drawn, or else the last. `None` is the generic diagram.
 pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>) -> Vec<Option<Level>> {

@@ -15,6 +15,7 @@ mod unfolded;
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_model::part::PartId;
 
 use self::areas::{Area, Place};
 use self::column::Column;
@@ -36,7 +37,6 @@ use crate::layout::diagram::{Line, Survey, ghost, incident_lines, make_ids_uniqu
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Health, Scene};
-use crate::model::part::PartId;
 
 /// Up to this many add-ons, one band is clearer than a place for each role.
 const MAX_IN_ONE_BAND: usize = 8;

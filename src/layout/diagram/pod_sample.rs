@@ -2,6 +2,9 @@
 
 use porthole_base::order::{Set, SharedSort};
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -10,9 +13,6 @@ use crate::layout::diagram::fit::Band;
 use crate::layout::diagram::on_nodes::node_of;
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Caption, Health, Shape};
-use crate::model::cluster::Cluster;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
 
 const MAX_NODES: usize = 3;
 const MAX_PODS: usize = 3;

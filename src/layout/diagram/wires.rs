@@ -1,6 +1,8 @@
 //! Turns the wanted connections into lines, and finds room for their labels.
 
 use porthole_base::order::SharedSort;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{SMALL, group, heading_rect, remark_rect};
@@ -8,8 +10,6 @@ use crate::layout::diagram::router::Router;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{HEAVY, caption_ems};
 use crate::layout::scene::{Caption, Edge, Health, Part, Scene, Shape};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// Maximum number of routed lines in one diagram.
 const MAX_WIRES: usize = 120;

@@ -1,8 +1,9 @@
 //! The state of every pod, computed in one pass. A picture asks for it several times for each pod, and each answer would otherwise
 //! search the nodes and the findings.
 
+use porthole_model::pod::Pod;
+
 use crate::layout::scene::Health;
-use crate::model::pod::Pod;
 
 /// What pictures need to know about a pod.
 #[derive(Clone, Copy, Debug, Default)]
@@ -56,8 +57,9 @@ fn address(pod: &Pod) -> usize {
 
 #[cfg(test)]
 mod tests {
+    use porthole_model::object_ref::ObjectRef;
+
     use super::*;
-    use crate::model::object_ref::ObjectRef;
 
     #[test]
     fn each_pod_has_its_own_state_and_a_copy_has_none() {

@@ -1,12 +1,12 @@
 //! Requested resources against the node's capacity, as bars. Needs a text that shows both.
 
 use porthole_base::kind::Kind;
+use porthole_model::node::Node;
+use porthole_model::quantity::milli;
+use porthole_model::query::node_fit::{allocatable, requested_on_node};
 
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Health};
-use crate::model::node::Node;
-use crate::model::quantity::milli;
-use crate::model::query::node_fit::{allocatable, requested_on_node};
 
 /// A bar before layout.
 #[derive(Clone, Debug)]

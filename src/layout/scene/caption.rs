@@ -3,13 +3,13 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
+use porthole_model::moment::MomentKind;
+use porthole_model::part::{PartId, Section};
 use serde::{Deserialize, Serialize};
 
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::request::Grouping;
 use crate::layout::scene::{Face, Setting};
-use crate::model::moment::MomentKind;
-use crate::model::part::{PartId, Section};
 
 /// The content of a caption. The painter puts it into words in the user's language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,14 +1,14 @@
 //! How a card looks, on any level.
 
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::records::drawn_role;
 use serde::{Deserialize, Serialize};
 
 use crate::layout::diagram::chips::HIGH;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{BOLD, HEAVY, ems, truncate_to_width, wrap};
 use crate::layout::scene::{Caption, Cells, Health};
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::records::drawn_role;
 
 /// The look of a card. Its first caption is its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,18 +6,18 @@ use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::time::duration::human_duration;
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::quantity::format_quantity;
+use porthole_model::query::node_fit::{allocatable, requested_on_node};
 
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::{Ranked, node_health, pod_health};
 use crate::layout::scene::Health;
 use crate::layout::table::Column;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
-use crate::model::quantity::format_quantity;
-use crate::model::query::node_fit::{allocatable, requested_on_node};
 
 const POD_COLUMNS: [&str; 7] = ["NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "AGE", "NODE"];
 const NODE_COLUMNS: [&str; 9] = ["NAME", "STATUS", "ROLES", "VERSION", "INTERNAL-IP", "PODS", "CPU REQUESTS", "MEMORY REQUESTS", "AGE"];

@@ -4,8 +4,7 @@ use std::cmp::Ordering;
 
 use porthole_base::order::SharedSort;
 use porthole_base::time::parse_age;
-
-use crate::model::quantity::milli;
+use porthole_model::quantity::milli;
 
 /// What a cell is sorted by.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,6 +5,10 @@ use std::collections::BTreeMap;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::time::Stamp;
+use porthole_model::identity::whole_of;
+use porthole_model::moment::{Grade, Moment, all_moments};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::diagnose::result::finding::Finding;
 use crate::layout::card::Card;
@@ -15,10 +19,6 @@ use crate::layout::request::is_wanted;
 use crate::layout::scene::{Caption, Health};
 use crate::layout::timeline::axis::Axis;
 use crate::layout::timeline::marks;
-use crate::model::identity::whole_of;
-use crate::model::moment::{Grade, Moment, all_moments};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Maximum number of lanes.

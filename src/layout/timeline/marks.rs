@@ -3,13 +3,13 @@
 use porthole_base::order::SharedSort;
 use porthole_base::strings::truncate;
 use porthole_base::time::Stamp;
+use porthole_model::moment::{Grade, Moment, MomentKind};
+use porthole_model::part::PartId;
 
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Health};
 use crate::layout::timeline::axis::Axis;
 use crate::layout::timeline::lanes::Lane;
-use crate::model::moment::{Grade, Moment, MomentKind};
-use crate::model::part::PartId;
 
 /// Size of a point.
 pub(crate) const SIZE: f32 = 16.0;

@@ -4,6 +4,8 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::time::Stamp;
+use porthole_model::moment::{Moment, newest_time};
+use porthole_model::part::PartId;
 
 use crate::diagnose::result::finding::Severity;
 use crate::diagnose::views::glance::incident_age;
@@ -16,8 +18,6 @@ use crate::layout::scene::{Caption, Health, Shape};
 use crate::layout::timeline::axis::{Axis, WIDTH};
 use crate::layout::timeline::lanes::{Lane, findings};
 use crate::layout::timeline::{LEFT, PAD};
-use crate::model::moment::{Moment, newest_time};
-use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Maximum number of lines. More would hide the marks.

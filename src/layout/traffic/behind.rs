@@ -6,12 +6,12 @@ use std::sync::OnceLock;
 
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
+use porthole_model::cluster::Other;
+use porthole_model::pod::Pod;
+use porthole_model::query::replicas::pods_behind;
+use porthole_model::query::services::is_external_name;
 
 use crate::layout::objects::{controller_of, find_object};
-use crate::model::cluster::Other;
-use crate::model::pod::Pod;
-use crate::model::query::replicas::pods_behind;
-use crate::model::query::services::is_external_name;
 use crate::report::Report;
 
 /// The target of a Service.

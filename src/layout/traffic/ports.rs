@@ -1,12 +1,13 @@
 //! The ports of a Service, from any output format.
 
+use porthole_model::cluster::Other;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+
 use crate::diagnose::result::finding::Severity;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::scene::{Caption, Health};
-use crate::model::cluster::Other;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// Its own ports: `80, 53/UDP`.
 pub(crate) fn ports(it: &Other) -> Option<String> {

@@ -1,8 +1,7 @@
 //! Access from outside: Ingresses and routes, and their hosts.
 
 use porthole_base::kind::Kind;
-
-use crate::model::cluster::Other;
+use porthole_model::cluster::Other;
 
 /// Whether objects of that kind provide access from outside.
 pub(crate) fn is_way_in(kind: &Kind) -> bool {

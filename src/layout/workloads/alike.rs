@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
+use porthole_model::identity::without_ids;
 
 use crate::layout::scene::Drawn;
 use crate::layout::workloads::gather::{Between, Draft, Drafts, rank};
 use crate::layout::workloads::owner::Place;
-use crate::model::identity::without_ids;
 
 /// Two similar names may be chance.
 const MIN_ALIKE: usize = 3;

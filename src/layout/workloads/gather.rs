@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
+use porthole_model::cluster::Other;
+use porthole_model::identity::are_siblings;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
 
 use crate::layout::health::Ranked;
 use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;
 use crate::layout::workloads::alike;
 use crate::layout::workloads::owner::{Place, of_object, place_of};
-use crate::model::cluster::Other;
-use crate::model::identity::are_siblings;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 
 /// A workload before layout.
 #[derive(Debug)]

@@ -2,12 +2,12 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::without_minute;
+use porthole_model::component::Placement;
+use porthole_model::identity::{KnownBy, Parent, parent_of};
+use porthole_model::pod::Pod;
 
 use crate::layout::objects::{controller_of, find_object, object_ref};
 use crate::layout::scene::Drawn;
-use crate::model::component::Placement;
-use crate::model::identity::{KnownBy, Parent, parent_of};
-use crate::model::pod::Pod;
 use crate::report::Report;
 
 /// A workload: the top-level owner, and the object between it and its pods.
@@ -86,8 +86,9 @@ fn of_built_in(report: &Report, namespace: Option<&str>, kind: &Kind, name: &str
 
 #[cfg(test)]
 mod tests {
+    use porthole_model::object_ref::ObjectRef;
+
     use super::*;
-    use crate::model::object_ref::ObjectRef;
 
     #[test]
     fn names_tell_their_workload() {

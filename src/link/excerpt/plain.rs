@@ -6,10 +6,10 @@ use std::fmt::Write as _;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
 use porthole_base::time::duration::human_duration;
+use porthole_model::component::Placement;
+use porthole_model::pod::Pod;
 use porthole_read::ingest::link_format::named::Named;
 
-use crate::model::component::Placement;
-use crate::model::pod::Pod;
 use crate::report::Report;
 
 /// The command for the pod rows. Its filter keeps the list from counting as complete.

@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use porthole_base::command_line::CommandLine;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_model::identity::WorkloadId;
 use serde::{Deserialize, Serialize};
 
 use crate::diagnose::result::diagnosis::Diagnosis;
@@ -13,7 +14,6 @@ use crate::diagnose::result::finding::Finding;
 use crate::link::draft::Place;
 use crate::link::excerpt::is_received;
 use crate::link::reduce::quotes::proof_spans;
-use crate::model::identity::WorkloadId;
 use crate::report::{BlockReport, Report};
 
 /// An assistant gets all of a paste that has no more lines.

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::identity::WorkloadId;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 
@@ -16,7 +17,6 @@ use crate::link::quotes::{Found, Quote, QuoteKind};
 use crate::link::reduce::outline::Outline;
 use crate::link::reduce::quotes::without_struck;
 use crate::link::story;
-use crate::model::identity::WorkloadId;
 
 /// The key of the row with the file names.
 const FILE_NAMES: &str = "/file names";

@@ -3,10 +3,9 @@
 use std::cell::LazyCell;
 use std::ops::Range;
 
+use porthole_model::log_fact::code_names_of;
 use porthole_redact::identifier::{is_identifier, is_migration_id};
 use porthole_redact::personal::private_values;
-
-use crate::model::log_fact::code_names_of;
 
 /// The values in a message that look private.
 #[derive(Default)]

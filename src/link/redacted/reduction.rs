@@ -6,6 +6,11 @@ use std::ops::Range;
 
 use porthole_base::pod_status::PodState;
 use porthole_base::span::{Seen, Span};
+use porthole_model::cluster::Cluster;
+use porthole_model::comparison::stated_differences;
+use porthole_model::graph::{Relation, State};
+use porthole_model::log_fact::{LogFact, entries_of};
+use porthole_model::traffic::Flow;
 use porthole_read::ingest::prompt::prompted;
 use porthole_redact::literals::Literals;
 use porthole_redact::personal::{client_addresses, personal_fields, private_values};
@@ -17,11 +22,6 @@ use crate::link::redacted::commands::{Commands, possible_names};
 use crate::link::redacted::needed_names::Values;
 use crate::link::redacted::requests::{Numbers, Requests};
 use crate::link::reduce::fields::key_and_value;
-use crate::model::cluster::Cluster;
-use crate::model::comparison::stated_differences;
-use crate::model::graph::{Relation, State};
-use crate::model::log_fact::{LogFact, entries_of};
-use crate::model::traffic::Flow;
 use crate::report::Report;
 
 /// Stands for a response that Porthole cannot judge.

@@ -2,6 +2,8 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Confidence, Finding, Severity};
@@ -9,8 +11,6 @@ use crate::diagnose::result::incident::Incident;
 use crate::diagnose::views::{chain_steps, glance};
 use crate::link::reduce::quotes::proof_spans;
 use crate::link::story;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 
 /// An open incident, or the earlier one that the headline is about.

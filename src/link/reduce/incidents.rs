@@ -4,6 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::{without_generated, without_ordinal};
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::State;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 
@@ -18,10 +22,6 @@ use crate::link::reduce::withheld::with_details_withheld;
 use crate::link::reduce::{Edit, Lines, Selection, details};
 use crate::link::story::unread_lines;
 use crate::link::{COMFORTABLE, MOST};
-use crate::model::cluster::Cluster;
-use crate::model::graph::State;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
 use crate::report::Report;
 use crate::report::excerpt::Totals;
 

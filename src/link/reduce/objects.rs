@@ -4,6 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Break, Relation, State};
+use porthole_model::identity::whole_of;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::rollout::Rollouts;
 
 use crate::diagnose::result::finding::Finding;
 use crate::link::reduce::answer::Shared;
@@ -11,11 +16,6 @@ use crate::link::reduce::incidents::{Group, group};
 use crate::link::reduce::outline::{Block, Item, Outline};
 use crate::link::reduce::quotes::proof_spans;
 use crate::link::reduce::{Lines, Selection, Steps};
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Break, Relation, State};
-use crate::model::identity::whole_of;
-use crate::model::object_ref::ObjectRef;
-use crate::model::rollout::Rollouts;
 use crate::report::Report;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use porthole_base::strings::{is_variant, template_of};
+use porthole_model::graph::Address;
+use porthole_model::log_fact::{LogFact, code_names_of, meaning_of};
 use porthole_read::parse::log::line::{Body, Line};
 use porthole_read::parse::log::said::{message_of_line, time_of_line};
 use porthole_read::parse::log::shapes;
@@ -12,8 +14,6 @@ use porthole_redact::replace_ranges;
 
 use crate::link::quotes::logs::{split_prefix, times};
 use crate::link::reduce::{Edit, Selection};
-use crate::model::graph::Address;
-use crate::model::log_fact::{LogFact, code_names_of, meaning_of};
 use crate::report::Report;
 
 /// A longer message would take too many searches of the catalogue.

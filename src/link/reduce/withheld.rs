@@ -3,12 +3,12 @@
 use std::cell::LazyCell;
 
 use porthole_base::strings::WITHHELD;
+use porthole_model::comparison::stated_differences;
 
 use crate::link::draft::Draft;
 use crate::link::reduce::Edit;
 use crate::link::reduce::outline::{Edits, Marks, Outline};
 use crate::link::story;
-use crate::model::comparison::stated_differences;
 
 /// `None` if there is no such value, or an incident depends on the rest of one. The two revisions still differ afterwards.
 pub(in crate::link) fn with_details_withheld(draft: &Draft) -> Option<Draft> {

@@ -28,12 +28,12 @@ mod warning;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::scope::Reach;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_redact as redact;
 
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::scope::Reach;
 use crate::report::Report;
 use crate::session::Session;
 use crate::teach::drill::answer::{Answer, Line, Lines};

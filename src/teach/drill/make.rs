@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::without_ordinal;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::workload::workload_name;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_read::ingest::prompt::prompted;
 use porthole_read::parse::fence::is_fence;
@@ -12,8 +14,6 @@ use porthole_redact::aliases::HideOptions;
 use crate::link::names::aliases;
 use crate::link::outgoing::Outgoing;
 use crate::link::quotes::Quote;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::workload::workload_name;
 use crate::report::Report;
 use crate::session::Session;
 use crate::teach::drill::Drill;

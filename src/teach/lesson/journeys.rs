@@ -5,11 +5,11 @@ mod faults;
 mod request;
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::products;
 
 use crate::explain::journey::{Actor, Hop, Journey, Station, Subject};
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::products;
 use crate::report::Report;
 use crate::teach::drill::kubectl::print::{Row, aligned};
 use crate::teach::lesson::case::Case;

@@ -1,9 +1,9 @@
 //! Maps a name to parts of the diagram.
 
-use crate::model::cluster::Cluster;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
-use crate::model::products;
+use porthole_model::cluster::Cluster;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::products;
 
 /// Limit on the pods, and on the nodes, that are returned. Larger clusters are drawn as tiles.
 const MAX_PARTS: usize = 200;

@@ -16,7 +16,13 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
-pub(super) use reading::TOGETHER;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::hosting::hosting;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::products;
+use porthole_model::records::record;
 
 use crate::diagnose::result::finding;
 use crate::explain::article::Article;
@@ -24,19 +30,13 @@ use crate::explain::articles::article_for;
 use crate::explain::explanation::Explanation;
 use crate::explain::journey::{Hop, Journey, Subject};
 use crate::explain::panel::explain;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::hosting::hosting;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
-use crate::model::products;
-use crate::model::records::record;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::journey;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::texts::filled;
 use crate::teach::lesson::{Chapter, Covered, Notes, Rows, Step};
+pub(super) use reading::TOGETHER;
 
 /// An entry of `steps.yaml`. `crates/codegen/src/lesson.rs` describes the fields.
 struct StepTexts {

@@ -53,11 +53,12 @@ fn outside(part: &Part, camera: Camera) -> (Direction, f32) {
 
 #[cfg(test)]
 mod tests {
+    use porthole_model::part::PartId;
+
     use super::*;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
     use crate::layout::geometry::{Point, Rect, Size};
-    use crate::model::part::PartId;
 
     #[test]
     fn faults_outside_are_counted_by_side_and_the_nearest_is_named() {

@@ -3,6 +3,8 @@
 use porthole_base::i18n::Lang;
 use porthole_base::phrase;
 use porthole_base::visible::reveal_for_page;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 use yew::prelude::*;
 
 use crate::explain::purpose::purpose;
@@ -15,8 +17,6 @@ use crate::export::svg::labels::{health, label};
 use crate::export::svg::shapes::{circle, n, path, text_at};
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Part, Scene, Shape};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::ui::diagram::beyond::{Beyond, beyond, is_fault};
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::nodes::nodes;

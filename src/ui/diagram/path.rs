@@ -1,7 +1,8 @@
 //! Finds the edges upstream and downstream of a part.
 
+use porthole_model::part::PartId;
+
 use crate::layout::scene::Scene;
-use crate::model::part::PartId;
 
 /// The indices of all edges on paths from and to a part. An area includes the parts inside it.
 pub fn lines(scene: &Scene, part: usize) -> Vec<usize> {

@@ -280,10 +280,11 @@ pub fn part_at(scene: &Scene, point: Point) -> Option<(usize, Option<usize>)> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_model::object_ref::ObjectRef;
+    use porthole_model::part::PartId;
+
     use super::*;
     use crate::layout::geometry::Size;
-    use crate::model::object_ref::ObjectRef;
-    use crate::model::part::PartId;
 
     const PALETTE: Palette = Palette {
         ground: [255; 4],

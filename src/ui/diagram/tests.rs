@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
+use porthole_model::moment::MomentKind;
+use porthole_model::part::{PartId, Section};
 
 use crate::export::captions::{caption_text, quorum};
 use crate::export::svg::labels::label;
@@ -13,8 +15,6 @@ use crate::layout::geometry::Rect;
 use crate::layout::measure::{caption_ems, ems, quorum_ems, wrap};
 use crate::layout::request::Grouping;
 use crate::layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shape};
-use crate::model::moment::MomentKind;
-use crate::model::part::{PartId, Section};
 use crate::ui::diagram::steer::{self, Direction};
 
 fn samples() -> Vec<Caption> {

@@ -1,6 +1,9 @@
 //! The top of the inspector: what the part is for, with folds for what fails without it and for its configuration.
 
 use porthole_base::kind::Kind;
+use porthole_model::part::PartId;
+use porthole_model::products;
+use porthole_model::records::record;
 use yew::prelude::*;
 
 use crate::explain::article::Article;
@@ -10,9 +13,6 @@ use crate::explain::explanation::Explanation;
 use crate::explain::purpose::purpose;
 use crate::explain::reference::entry::CHECK;
 use crate::explain::reference::topic;
-use crate::model::part::PartId;
-use crate::model::products;
-use crate::model::records::record;
 use crate::ui::context::App;
 use crate::ui::inspector::strings as details;
 use crate::ui::widgets::flags::flags;

@@ -1,12 +1,12 @@
 //! The explanation of a card that is selected during a class.
 
 use porthole_base::i18n::Phrase;
+use porthole_model::part::PartId;
 use yew::prelude::*;
 
 use crate::explain::explanation::Explanation;
 use crate::explain::purpose::purpose;
 use crate::layout::scene::Health;
-use crate::model::part::PartId;
 use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::diagram::still::Selection;

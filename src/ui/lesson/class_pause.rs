@@ -35,7 +35,8 @@ impl AppState {
 
 #[cfg(test)]
 mod tests {
-    use crate::model::part::PartId;
+    use porthole_model::part::PartId;
+
     use crate::ui::lesson::class_state::ClassMsg;
     use crate::ui::lesson::class_state::tests::course;
     use crate::ui::route::Route;

@@ -2,8 +2,9 @@
 
 pub mod board;
 
+use porthole_model::part::PartId;
+
 use crate::layout::scene::Scene;
-use crate::model::part::PartId;
 use crate::teach::lesson::Step;
 use crate::ui::state::AppState;
 

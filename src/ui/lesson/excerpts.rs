@@ -7,12 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::{Seen, Span};
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
 use serde::{Deserialize, Serialize};
 
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
 use crate::report::{BlockReport, Report};
 use crate::teach::drill::kubectl::cells::{of_node, of_pod};
 use crate::teach::lesson::Question;

@@ -2,6 +2,7 @@
 
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_model::part::PartId;
 use yew::prelude::*;
 
 use crate::explain::journey::{Actor, Hop, Journey, Subject};
@@ -9,7 +10,6 @@ use crate::export::picture::changes::Marks;
 use crate::export::svg::parts::content;
 use crate::layout::diagram::journey::{draw, part_of};
 use crate::layout::scene::Part;
-use crate::model::part::PartId;
 use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still_with;

@@ -2,6 +2,7 @@
 //! caption, so a caption that does not fit continues on a second line.
 
 use porthole_base::i18n::Lang;
+use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::{INDENT, fit, fit_name, fitting};
@@ -12,7 +13,6 @@ use crate::layout::diagram::chips::{HIGH, SMALL, heading_rect};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::{BOLD, ems};
 use crate::layout::scene::{Caption, Drawn, Part, Scene, Shape};
-use crate::model::part::PartId;
 
 /// The distance between two baselines.
 const PITCH: f32 = 13.0;

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
 use porthole_base::strings::hash_of;
+use porthole_model::cluster::Cluster;
+use porthole_model::log_fact::LogText;
+use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
-use crate::model::cluster::Cluster;
-use crate::model::log_fact::LogText;
-use crate::model::object_ref::ObjectRef;
 use crate::ui::logs::rows::{Row, arrange};
 
 const BATCH_LINES: u32 = 50_000;

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::visible::reveal_for_page;
+use porthole_model::part::PartId;
 use yew::prelude::*;
 
 use crate::explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
@@ -12,7 +13,6 @@ use crate::explain::reference::{Group, Topic, matching, near, search as find, to
 use crate::export::captions::caption_text;
 use crate::export::edge_purposes::node_of;
 use crate::layout::scene::{Part, Shape};
-use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::REFERENCE_HEADING;

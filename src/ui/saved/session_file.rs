@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use porthole_base::time::Stamp;
+use porthole_model::part::PartId;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact as redact;
 use porthole_redact::aliases::HideOptions;
@@ -13,7 +14,6 @@ use porthole_redact::masks::Masks;
 
 use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::cover::Cover;
-use crate::model::part::PartId;
 use crate::ui::input::{Input, Origin};
 use crate::ui::route::{Route, decode, encode, parse_part, part_word};
 use crate::ui::saved::state::SavedAs;

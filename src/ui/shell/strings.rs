@@ -6,7 +6,7 @@ use porthole_base::text;
 pub const TITLE: Text = text!("Porthole: see a cluster from its kubectl output", "Porthole：从 kubectl 输出看懂集群");
 pub const HOME: Text = text!("Porthole", "Porthole");
 /// The name of a pasted input.
-pub const PASTE: Text = crate::model::provenance::PASTE_NAME;
+pub const PASTE: Text = porthole_model::provenance::PASTE_NAME;
 pub const SKIP: Text = text!("Skip to the result", "跳到结果");
 pub const INPUTS: Text = text!("Inputs", "已读取的内容");
 pub const ADD: Text = text!("Add output", "添加输出");

@@ -7,6 +7,8 @@ use std::rc::Rc;
 use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::span::Span;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::diagnose::result::finding::Finding;
 use crate::diagnose::result::incident::{Effect, Incident};
@@ -17,8 +19,6 @@ use crate::export::picture::changes::Marks;
 use crate::export::picture::locate::locate;
 use crate::export::picture::steps;
 use crate::layout::scene::{Part, Scene};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::worker::report_summary::ReportSummary;
 

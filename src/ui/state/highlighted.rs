@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::state::AppState;
 

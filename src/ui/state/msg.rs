@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::hit::Tally;
@@ -13,8 +15,6 @@ use crate::explain::journey::Subject;
 use crate::layout::request::Grouping;
 use crate::link::cover::Cover;
 use crate::link::notes::Notes;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::ui::drill::state::DrillMsg;
 use crate::ui::input::Input;
 use crate::ui::lesson::class_state::ClassMsg;

@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use porthole_base::order::Set;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::explain::explanation::Explanation;
 use crate::explain::incident::Group;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::table::{Rows, RowsRequest};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step};
 use crate::ui::diagram::sheet::Sheet;

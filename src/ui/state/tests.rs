@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse;
 use porthole_read::parse::correction::Correction;
 
@@ -13,7 +14,6 @@ use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::{Confidence, Finding, Proof, Severity};
 use crate::diagnose::result::incident::Incident;
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
-use crate::model::object_ref::ObjectRef;
 use crate::report::SourceReport;
 use crate::ui::input::{Origin, TOO_LARGE};
 use crate::ui::route::Route;

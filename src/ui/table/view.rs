@@ -214,7 +214,7 @@ pub fn state(app: &App, health: Option<Health>) -> Html {
     html! { <>{ icon(glyph) }{ app.t(labels::health(health)) }</> }
 }
 
-fn choose(app: &App, at: u32, part: &crate::model::part::PartId) {
+fn choose(app: &App, at: u32, part: &porthole_model::part::PartId) {
     app.send(Msg::Table(TableMsg::Active(at)));
     app.send(Msg::Select(Some(part.clone())));
 }

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::export::picture::changes::Marks;
 use crate::export::picture::fates::Fates;
-use crate::model::object_ref::ObjectRef;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 use crate::whatif::failure::Failure;

@@ -1,12 +1,12 @@
 //! The what-if column: the clock, the sequence of events, and what still works.
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_model::part::PartId;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::export::whatif::enough;
-use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::ids::WHATIF_NOW;
 use crate::ui::lesson::journey::journey_buttons;

@@ -1,8 +1,8 @@
 //! Buttons and click handlers that several columns share.
 
+use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::INSPECTOR;

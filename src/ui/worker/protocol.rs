@@ -4,6 +4,7 @@
 //! copying them; `packaging/boot/worker.js` describes the envelope.
 
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::hit::Tally;
 use serde::de::DeserializeOwned;
@@ -17,7 +18,6 @@ use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest};
-use crate::model::object_ref::ObjectRef;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
 use crate::teach::lesson::{Question, Step};

@@ -5,6 +5,8 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::moment::all_moments;
 use serde::{Deserialize, Serialize};
 
 use crate::compare::comparison::Comparison;
@@ -15,8 +17,6 @@ use crate::diagnose::views::moments;
 use crate::diagnose::views::moments::KeyMoment;
 use crate::diagnose::views::search::Search;
 use crate::explain::overview::{Fact, overview, properties};
-use crate::model::cluster::Cluster;
-use crate::model::moment::all_moments;
 use crate::report::excerpt::is_excerpt;
 use crate::report::{Report, SourceReport, understood};
 use crate::whatif::ranking::{MOST, Point, single_points};

@@ -6,6 +6,8 @@ use std::ops::ControlFlow;
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::visible::reveal_for_page;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::object_ref::is_placeholder;
 use porthole_read::ingest::origin::Origin;
 use porthole_redact::hit::Tally;
 use porthole_redact::masks::Masks;
@@ -23,8 +25,6 @@ use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest, TableData};
 use crate::link::cover::CoverDraft;
 use crate::link::outgoing::contents::Contents;
-use crate::model::object_ref::ObjectRef;
-use crate::model::object_ref::is_placeholder;
 use crate::report::Report;
 use crate::session::Session;
 use crate::teach::lesson::{Question, Step, questions, steps};

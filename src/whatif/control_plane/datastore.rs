@@ -2,8 +2,8 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::topology::EtcdLayout;
 
-use crate::model::topology::EtcdLayout;
 use crate::whatif::situation::Situation;
 
 /// The kind of datastore.

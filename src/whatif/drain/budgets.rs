@@ -1,12 +1,11 @@
 //! Disruption budgets, from a table, a description or an API object.
 
 use porthole_base::kind::Kind;
-
-use crate::model::cluster::{Cluster, Other};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::workload::workload_name;
-use crate::model::spec::{Form, Selector};
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::workload::workload_name;
+use porthole_model::spec::{Form, Selector};
 
 /// Parts of the keys of labels that pods have and their template does not.
 const ADDED_LABELS: [&str; 5] = ["-hash", "pod-name", "pod-index", "job-", "controller-uid"];

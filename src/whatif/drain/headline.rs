@@ -4,9 +4,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::order::Set;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::list_names;
 
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::list_names;
 use crate::whatif::Course;
 use crate::whatif::controller::Controller;
 use crate::whatif::drain::DrainVerdict;

@@ -2,11 +2,11 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::pod_status::phase_of;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::workload::{replica_set, workload_name};
 
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::workload::{replica_set, workload_name};
 use crate::whatif::controller::{Controller, controller};
 use crate::whatif::drain::budgets::Budget;
 use crate::whatif::listed::is_listed;

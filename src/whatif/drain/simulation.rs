@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use porthole_base::order::SharedSort;
 use porthole_base::span::{Seen, Span};
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::pod::Pod;
+use porthole_model::query::node_fit::untolerated;
 
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::pod::Pod;
-use crate::model::query::node_fit::untolerated;
 use crate::whatif::controller::Controller;
 use crate::whatif::drain::budgets::Budget;
 use crate::whatif::drain::pods::{Evictee, failing_sibling, is_healthy};

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum};
 
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum};
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 

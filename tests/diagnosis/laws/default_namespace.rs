@@ -1,7 +1,7 @@
 //! Default namespace: removing `-n NAME` from every command of a paste about one namespace changes neither the incidents nor the cards.
 
 use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::model::part::PartId;
+use porthole_model::part::PartId;
 
 use super::*;
 use crate::support::read;

@@ -1,6 +1,6 @@
 //! More evidence: an output that shows no new fault, or the manifest of a healthy object, creates no incident and loses no cause.
 
-use porthole::model::pod::Pod;
+use porthole_model::pod::Pod;
 
 use super::*;
 use crate::support::read;

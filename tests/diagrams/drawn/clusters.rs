@@ -1,17 +1,17 @@
 //! Reports built by hand.
 
 use porthole::diagnose::result::finding::{Confidence, Finding, Proof, Severity};
-use porthole::model::cluster::{Endpoint, Inference};
-use porthole::model::component::{Certainty, Placement, Recognised, Role};
-use porthole::model::node::Node;
-use porthole::model::object_ref::ObjectRef;
-use porthole::model::pod::{Container, Pod, Ratio, Restarts};
-use porthole::model::scope::{Listing, Reach};
-use porthole::model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum, Topology};
 use porthole::report::Report;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
+use porthole_model::cluster::{Endpoint, Inference};
+use porthole_model::component::{Certainty, Placement, Recognised, Role};
+use porthole_model::node::Node;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::{Container, Pod, Ratio, Restarts};
+use porthole_model::scope::{Listing, Reach};
+use porthole_model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum, Topology};
 
 fn seen<T>(value: T) -> Seen<T> {
     Seen::new(value, Span::default())

@@ -2,7 +2,7 @@
 
 use porthole::layout::geometry::{Point, Rect};
 use porthole::layout::scene::{Scene, Shape};
-use porthole::model::part::PartId;
+use porthole_model::part::PartId;
 
 /// The lines that break one of these rules.
 pub fn line_faults(scene: &Scene) -> Vec<String> {

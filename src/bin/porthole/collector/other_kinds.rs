@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use porthole::collect::other_kinds::{OtherKinds, kept_states, other_kinds};
 use porthole::collect::query::{Namespaces, Query};
-use porthole::model::remarks::unread_kinds_remark;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::remarks::unread_kinds_remark;
 
 use super::kubectl::Kubectl;
 use crate::progress::now;

@@ -9,10 +9,10 @@ use porthole::export::document::{Block, Quotation};
 use porthole::export::markdown::markdown;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::{Contents, Scope};
-use porthole::model::object_ref::ObjectRef;
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole_base::kind::Kind;
+use porthole_model::object_ref::ObjectRef;
 use serde_json::{Map, Value, json};
 
 use crate::commands::reach::blocks as reach_blocks;

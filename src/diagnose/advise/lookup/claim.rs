@@ -1,11 +1,11 @@
 //! Looks up the volume of a claim that stays unbound. Source: kubernetes.io, "Persistent Volumes", reclaiming.
 
 use porthole_catalogue::mention::missing;
+use porthole_model::query::storage::{state_line, volume_status};
 
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_lookup_claim as texts;
-use crate::model::query::storage::{state_line, volume_status};
 
 /// Another finding has the reason if a provisioner fails.
 fn is_unexplained_wait(root: &Candidate) -> bool {

@@ -1,15 +1,16 @@
 //! Looks up a path that a container cannot open: in listings of its directory, and in the container's mounts.
 
+use porthole_model::graph::closest;
+use porthole_model::identity::whole_of;
+use porthole_model::provenance::Directory;
+use porthole_model::spec::Node;
+use porthole_model::statement::Carrier;
+
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_lookup_file as texts;
-use crate::model::graph::closest;
-use crate::model::identity::whole_of;
-use crate::model::provenance::Directory;
-use crate::model::spec::Node;
-use crate::model::statement::Carrier;
 
 const NOT_FOUND: [&str; 2] = ["file-missing", "errno-not-found"];
 const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];

@@ -5,6 +5,14 @@ use porthole_base::strings::without_generated;
 use porthole_catalogue::mention::missing;
 use porthole_catalogue::schema::{Role, Speaker};
 use porthole_catalogue::target::PORTS;
+use porthole_model::failed_read::pod_not_found;
+use porthole_model::graph::{Address, Break, closest, is_sibling};
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::POD;
+use porthole_model::provenance::Origin;
+use porthole_model::query::pods::pod_line;
+use porthole_model::scope::Reach;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::advise::lookup::Lookup;
 use crate::diagnose::advise::settled::Settled;
@@ -13,14 +21,6 @@ use crate::diagnose::families::wiring::described;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_lookup_name as texts;
-use crate::model::failed_read::pod_not_found;
-use crate::model::graph::{Address, Break, closest, is_sibling};
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::POD;
-use crate::model::provenance::Origin;
-use crate::model::query::pods::pod_line;
-use crate::model::scope::Reach;
-use crate::model::statement::Carrier;
 
 const UNKNOWN_HOST: [&str; 2] = ["host-unknown", "nginx-host-unknown"];
 

@@ -1,9 +1,10 @@
 //! Looks up the process that holds a port on which a program cannot listen.
 
+use porthole_model::identity::is_same_host;
+
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_lookup_port as texts;
-use crate::model::identity::is_same_host;
 
 pub(super) fn holder(input: &Input<'_>, root: &Candidate) -> Option<Settled> {
     let message = root.lead(input).filter(|_| root.has_tag(Tag::PortInUse))?;

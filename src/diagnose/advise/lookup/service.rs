@@ -3,6 +3,9 @@
 use porthole_base::span::Span;
 use porthole_catalogue::connection::Failure;
 use porthole_catalogue::target::Target;
+use porthole_model::graph::{Address, Listener};
+use porthole_model::query::pods::pod_status;
+use porthole_model::spec::ServicePort;
 
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::families::broken_names::printed_ports;
@@ -11,9 +14,6 @@ use crate::diagnose::families::reported::failed_request;
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::Message;
 use crate::diagnose::texts::advise_lookup_service as texts;
-use crate::model::graph::{Address, Listener};
-use crate::model::query::pods::pod_status;
-use crate::model::spec::ServicePort;
 
 pub(super) fn failing_call(input: &Input<'_>, root: &Candidate) -> Option<Settled> {
     if ![Tag::Unreachable, Tag::CalleeFailed, Tag::FailsRequests].into_iter().any(|tag| root.has_tag(tag)) {

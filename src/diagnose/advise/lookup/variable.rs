@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::spec::Node;
+
 use crate::diagnose::advise::change::words;
 use crate::diagnose::advise::settled::Settled;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::advise_lookup_variable as texts;
-use crate::model::spec::Node;
 
 /// Settles the cause if the error names the variable or its last value. Otherwise, it only adds the fact.
 pub(super) fn overridden(input: &Input<'_>, root: &mut Candidate) -> Option<Settled> {

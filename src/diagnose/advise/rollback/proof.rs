@@ -3,13 +3,13 @@
 use porthole_base::kind::Kind;
 use porthole_base::strings::mentions_migration;
 use porthole_base::time::Stamp;
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::{Container, Pod};
+use porthole_model::rollout::Revision;
+use porthole_model::spec::Spec;
 
 use crate::diagnose::read::Input;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Container, Pod};
-use crate::model::rollout::Revision;
-use crate::model::spec::Spec;
 
 const MIN_WORKING_SECS: i64 = 3_600;
 /// With the strategy `Recreate`, the old pods stop before the new revision is created.

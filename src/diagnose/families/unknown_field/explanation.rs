@@ -1,9 +1,10 @@
 //! Guesses what the author meant by an unknown field.
 
+use porthole_model::graph::edit_distance;
+use porthole_model::spec::{Content, Node};
+
 use super::mismatch::{Mismatch, fits, joined};
 use crate::diagnose::facts::api_fields::{Shape, Type};
-use crate::model::graph::edit_distance;
-use crate::model::spec::{Content, Node};
 
 /// Type, fields that earlier API versions or similar types have, and what this type has instead.
 const REPLACED: [(&str, &str, &str); 10] = [

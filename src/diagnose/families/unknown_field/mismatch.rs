@@ -1,9 +1,9 @@
 //! Compares a manifest with the schema of its kind.
 
 use porthole_base::strings::truncate;
+use porthole_model::spec::{Content, Node, is_placeholder};
 
 use crate::diagnose::facts::api_fields::{Shape, Type};
-use crate::model::spec::{Content, Node, is_placeholder};
 
 /// Maximum number of mismatches that are collected in one object.
 const MAX_MISMATCHES: usize = 8;

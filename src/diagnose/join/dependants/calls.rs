@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use porthole_catalogue::schema::Speaker;
+use porthole_model::graph::Relation;
+use porthole_model::identity::{Basis, backends};
 
 use crate::diagnose::join::Edge;
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::calls::calls_of;
 use crate::diagnose::texts::join_dependants as texts;
-use crate::model::graph::Relation;
-use crate::model::identity::{Basis, backends};
 
 /// How many Services behind one target are searched, the nearest first.
 const MAX_SEARCHED: usize = 128;

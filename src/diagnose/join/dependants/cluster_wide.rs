@@ -2,6 +2,10 @@
 
 use porthole_base::strings::without_ordinal;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::component::Role;
+use porthole_model::identity::{Basis, backends, is_dns_service, role_of, runs_pods};
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::storage::driver_name_parts;
 
 use crate::diagnose::families::dns::{lookup_failed, servers};
 use crate::diagnose::join::dependants::{Providers, Shared};
@@ -10,10 +14,6 @@ use crate::diagnose::prelude::*;
 use crate::diagnose::read::scheduler::{Reason, RefusalReason, refusal};
 use crate::diagnose::read::standing::calls::calls;
 use crate::diagnose::texts::join_dependants as texts;
-use crate::model::component::Role;
-use crate::model::identity::{Basis, backends, is_dns_service, role_of, runs_pods};
-use crate::model::query::pods::pod_status;
-use crate::model::query::storage::driver_name_parts;
 
 /// Why no replica with a role works. A stale Lease shows that even if a pod is ready.
 pub(super) fn outage(faults: &Faults<'_>, role: Role, replicas: &[&Pod], because: Wording) -> Option<Explanation> {

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
+use porthole_model::identity::Basis;
+use porthole_model::node::Node;
 
 use crate::diagnose::families::service_log::{Duty, duty};
 use crate::diagnose::join::dependants::Providers;
@@ -10,8 +12,6 @@ use crate::diagnose::join::dependants::cluster_wide::waits_for_node;
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, MAX_CAUSES, is_node_down};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_dependants as texts;
-use crate::model::identity::Basis;
-use crate::model::node::Node;
 
 #[derive(Clone, Copy)]
 struct Service<'a> {

@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::component::Role;
+use porthole_model::identity::{Basis, role_of};
+use porthole_model::node::Node;
+
 use crate::diagnose::families::pending::{blocking_cordons, closed_home, waits_for_lost_node};
 use crate::diagnose::join::dependants::cluster_wide::{outage, outage_of_role, waits_for_node};
 use crate::diagnose::join::dependants::{Providers, Shared};
 use crate::diagnose::join::faults::{Explanation, Fault, Faults, Key, MAX_CAUSES, is_node_down};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_dependants as texts;
-use crate::model::component::Role;
-use crate::model::identity::{Basis, role_of};
-use crate::model::node::Node;
 
 const NODES: Key = Key::Kind(Kind::Node, None);
 

@@ -1,11 +1,12 @@
 //! A part of a known product may crash because a part that it calls is down.
 
+use porthole_model::identity::Basis;
+use porthole_model::records::{Record, record_of_pod};
+
 use crate::diagnose::join::dependants::Providers;
 use crate::diagnose::join::faults::{Explanation, Fault, Key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_dependants as texts;
-use crate::model::identity::Basis;
-use crate::model::records::{Record, record_of_pod};
 
 pub(super) fn called_part(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
     let input = providers.input;

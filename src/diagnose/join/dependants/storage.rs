@@ -1,13 +1,14 @@
 //! What a pod needs for its volumes, and a claim for its binding.
 
+use porthole_model::identity::{Basis, DriverPart, driver_part};
+use porthole_model::query::storage::{claims_of, event_driver, storage_class};
+use porthole_model::query::workload::workload_name;
+
 use crate::diagnose::join::dependants::cluster_wide::waits_for_node;
 use crate::diagnose::join::dependants::{Providers, Shared};
 use crate::diagnose::join::faults::{Explanation, Fault, Key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_dependants as texts;
-use crate::model::identity::{Basis, DriverPart, driver_part};
-use crate::model::query::storage::{claims_of, event_driver, storage_class};
-use crate::model::query::workload::workload_name;
 
 pub(super) fn claim(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
     let input = providers.input;

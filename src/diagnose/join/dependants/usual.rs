@@ -1,12 +1,13 @@
 //! Causes that are merely usual. They yield to every other, and make their incident "possible".
 
+use porthole_model::identity::{Basis, WorkloadId};
+
 use crate::diagnose::families::providers::Provider;
 use crate::diagnose::join::dependants::cluster_wide::waits_for_node;
 use crate::diagnose::join::dependants::{Providers, Shared};
 use crate::diagnose::join::faults::{Explanation, Fault, Key};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::join_dependants as texts;
-use crate::model::identity::{Basis, WorkloadId};
 
 /// The data store of its namespace, or an agent of its node.
 pub(super) fn provider(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {

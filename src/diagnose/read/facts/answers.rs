@@ -3,11 +3,10 @@
 use porthole_base::kind::{Kind, stem_of};
 use porthole_base::strings::contains_word;
 use porthole_catalogue::level::Level;
-
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Container, Pod};
-use crate::model::spec::Node;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::{Container, Pod};
+use porthole_model::spec::Node;
 
 /// A log can be incomplete, so this is never false.
 pub(super) fn has_logged(cluster: &Cluster, object: &ObjectRef, phrases: &[String]) -> Option<bool> {

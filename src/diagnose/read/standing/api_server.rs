@@ -1,13 +1,13 @@
 //! The restart of an API server makes its healthy clients fail for a moment. Those errors end with it.
 
 use porthole_catalogue::schema::Site;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::graph::Address;
 
 use crate::diagnose::read::standing::calls::calls;
 use crate::diagnose::read::standing::{RECENT_SECS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::graph::Address;
 
 /// The default of `--secure-port`.
 const PORT: u16 = 6443;

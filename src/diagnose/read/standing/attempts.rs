@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use porthole_base::span::{SourceId, Span};
 use porthole_base::strings::same_but_for_digits;
 use porthole_catalogue::schema::Speaker;
+use porthole_model::cluster::Cluster;
+use porthole_model::provenance::Origin;
+use porthole_model::statement::Carrier;
 
 use crate::diagnose::command::Request;
 use crate::diagnose::read::Message;
 use crate::diagnose::read::standing::{Resolution, Standing};
-use crate::model::cluster::Cluster;
-use crate::model::provenance::Origin;
-use crate::model::statement::Carrier;
 
 /// The commands of one text, in order.
 struct Runs<'a> {

@@ -1,11 +1,11 @@
 //! Whether a recurring error is background: it is much rarer than the requests that succeed at the same time.
 
 use porthole_base::span::Span;
+use porthole_model::traffic::{Answered, Flow, TREND, Traffic};
 
 use crate::diagnose::read::standing::ready::is_known_failure;
 use crate::diagnose::read::standing::requests::serving;
 use crate::diagnose::read::{Input, Message};
-use crate::model::traffic::{Answered, Flow, TREND, Traffic};
 
 /// How many requests must have succeeded for each repetition of the error.
 const SUCCESSES_PER_ERROR: u64 = 10;

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use porthole_base::kind::Kind;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::{Site, Speaker};
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Address, Reference, Relation};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::workload::workload_name;
+use porthole_model::spec::{Form, Node, Spec};
 
 use crate::diagnose::read::Message;
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Address, Reference, Relation};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::workload::workload_name;
-use crate::model::spec::{Form, Node, Spec};
 
 /// A shorter name begins the name of a package by chance.
 const MIN_PRODUCT_LEN: usize = 5;

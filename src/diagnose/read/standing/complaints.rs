@@ -3,19 +3,19 @@
 use std::cell::LazyCell;
 
 use porthole_catalogue::level::Level;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::graph::RouteNames;
+use porthole_model::identity::role_of;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::spec::Node;
 
 use crate::diagnose::read::standing::Standing;
 use crate::diagnose::read::standing::logs::was_starting;
 use crate::diagnose::read::standing::ready::Sign;
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::read::{Message, Record};
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::graph::RouteNames;
-use crate::model::identity::role_of;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
-use crate::model::spec::Node;
 
 /// Shorter values, such as `true`, appear in a message by chance.
 const MIN_VALUE_LEN: usize = 6;

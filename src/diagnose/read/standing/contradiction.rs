@@ -5,14 +5,14 @@
 use porthole_base::kind::Kind;
 use porthole_base::strings::contains_word;
 use porthole_catalogue::chain::Chain;
+use porthole_model::cluster::Cluster;
+use porthole_model::event::Event;
+use porthole_model::health::Health;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::{Resolution, object_of_log};
-use crate::model::cluster::Cluster;
-use crate::model::event::Event;
-use crate::model::health::Health;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
 
 /// Nobody pastes this many lists by hand.
 const MIN_COLLECTED_LISTS: usize = 12;

@@ -4,14 +4,14 @@
 
 use porthole_base::span::Span;
 use porthole_base::time::{Clock, Stamp};
+use porthole_model::cluster::Cluster;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::provenance::Series;
+use porthole_model::traffic::{Flow, start_of_recovery};
 
 use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::read::standing::{MIN_REPEATS, RECENT_SECS};
-use crate::model::cluster::Cluster;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
-use crate::model::provenance::Series;
-use crate::model::traffic::{Flow, start_of_recovery};
 
 /// Something has stopped when it has failed to appear this many times in a row, and for at least this long.
 pub(crate) const MISSED_REPEATS: u32 = 3;

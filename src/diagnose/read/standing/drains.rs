@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
-
-use crate::model::cluster::Cluster;
-use crate::model::log_fact::DRAIN_DONE;
-use crate::model::statement::Statement;
+use porthole_model::cluster::Cluster;
+use porthole_model::log_fact::DRAIN_DONE;
+use porthole_model::statement::Statement;
 
 /// The successes that drains have reported.
 pub(super) struct Drains<'a> {

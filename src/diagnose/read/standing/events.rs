@@ -5,13 +5,13 @@ use porthole_base::pod_status::PodState;
 use porthole_base::span::Span;
 use porthole_catalogue::container_start::{Setback, setback};
 use porthole_catalogue::said::Said;
+use porthole_model::cluster::Cluster;
+use porthole_model::event::Event;
+use porthole_model::health::Health;
+use porthole_model::query::pods::{on_lost_node, pod_reason};
+use porthole_model::timing::Timing;
 
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
-use crate::model::cluster::Cluster;
-use crate::model::event::Event;
-use crate::model::health::Health;
-use crate::model::query::pods::{on_lost_node, pod_reason};
-use crate::model::timing::Timing;
 
 /// Failures on the way to a first success, each with the events that show that the object got past them.
 /// Source: kubernetes/kubernetes, `pkg/kubelet/events/event.go` and `pkg/controller/volume/events/event.go`.

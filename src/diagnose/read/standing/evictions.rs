@@ -3,13 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_catalogue::eviction::{Pressure, pressures};
-
-use crate::model::cluster::Cluster;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_reason;
-use crate::model::query::workload::replica_set;
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::pod_reason;
+use porthole_model::query::workload::replica_set;
 
 /// The evicted pods whose workload runs again, and whose reason is gone: there is a new revision, or the disk is no longer full.
 pub(crate) fn repaired(cluster: &Cluster) -> BTreeSet<&ObjectRef> {

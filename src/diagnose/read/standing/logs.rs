@@ -7,17 +7,17 @@ use porthole_catalogue::complaint::tells_of_failure;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::level::Level;
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::WorkloadId;
+use porthole_model::log_fact::{LogFact, LogText};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::pod_in::{pod_in, reconciled_in};
+use porthole_model::provenance::{Origin, Series};
+use porthole_model::query::pods::pod_reason;
 
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, course, of_error};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, is_old, state_of};
-use crate::model::cluster::Cluster;
-use crate::model::identity::WorkloadId;
-use crate::model::log_fact::{LogFact, LogText};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::pod_in::{pod_in, reconciled_in};
-use crate::model::provenance::{Origin, Series};
-use crate::model::query::pods::pod_reason;
 
 /// Signals of lines with which a program reports that it has got past its earlier errors.
 const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];

@@ -8,16 +8,16 @@ use porthole_base::span::Span;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::schema::Role;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Relation, RouteNames};
+use porthole_model::identity::whole_of;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::rollout::Rollouts;
+use porthole_model::traffic::{Answered, Flow, TREND};
 
 use crate::diagnose::read::standing::MIN_REPEATS;
 use crate::diagnose::read::standing::requests::{destination, exact_time, flows_of, is_present, pods_behind, serving};
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Relation, RouteNames};
-use crate::model::identity::whole_of;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
-use crate::model::rollout::Rollouts;
-use crate::model::traffic::{Answered, Flow, TREND};
 
 /// A route is rare if it has less than one in this many of its backend's requests.
 const RARE: usize = 20;

@@ -9,6 +9,14 @@ use porthole_base::time::{Clock, Stamp};
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::{Role, Site, Speaker};
+use porthole_model::cluster::Cluster;
+use porthole_model::health::Health;
+use porthole_model::identity::whole_of;
+use porthole_model::log_fact::LogFact;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::provenance::Series;
+use porthole_model::rollout::Rollouts;
+use porthole_model::traffic::{Answered, TREND, failures};
 
 use crate::diagnose::read::standing::calls::{add_callees, calls, calls_of, is_call, targets};
 use crate::diagnose::read::standing::course::{Course, is_open_alarm, of_error, unusual_progress};
@@ -16,14 +24,6 @@ use crate::diagnose::read::standing::logs::{fills_end, is_steady, was_starting};
 use crate::diagnose::read::standing::requests::{Outage, flows_of, pods_behind, recovered_at, serving};
 use crate::diagnose::read::standing::{MAX_TRACE_LINES, MIN_REPEATS, RECENT_SECS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
-use crate::model::cluster::Cluster;
-use crate::model::health::Health;
-use crate::model::identity::whole_of;
-use crate::model::log_fact::LogFact;
-use crate::model::object_ref::ObjectRef;
-use crate::model::provenance::Series;
-use crate::model::rollout::Rollouts;
-use crate::model::traffic::{Answered, TREND, failures};
 
 /// An error within this many seconds of the first failed request belongs to the outage.
 const ONSET_SECS: u64 = 15;

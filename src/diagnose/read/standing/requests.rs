@@ -7,18 +7,18 @@ use porthole_base::kind::Kind;
 use porthole_base::order::{SharedSort, equal_range};
 use porthole_base::strings::hash_of;
 use porthole_base::time::{Clock, Stamp};
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::graph::{Reference, RouteNames, backend_named, upstream_pod};
+use porthole_model::health::Health;
+use porthole_model::identity::{backends, role_of, whole_of};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::traffic::{Answered, Flow, TREND, Traffic, failures, has_recovered, start_of_recovery};
 
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::standing::calls::{add_callees, calls_of};
 use crate::diagnose::read::standing::course::{Course, Sequel, Silence, age, course};
 use crate::diagnose::read::standing::noise::Noise;
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::graph::{Reference, RouteNames, backend_named, upstream_pod};
-use crate::model::health::Health;
-use crate::model::identity::{backends, role_of, whole_of};
-use crate::model::object_ref::ObjectRef;
-use crate::model::traffic::{Answered, Flow, TREND, Traffic, failures, has_recovered, start_of_recovery};
 
 /// The requests of one workload to one backend, since they began to fail.
 pub struct Outage<'a> {

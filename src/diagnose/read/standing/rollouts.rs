@@ -2,14 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::on_lost_node;
+use porthole_model::statement::Statement;
+
 use crate::diagnose::read::scheduler::{RefusalReason, refusal};
 use crate::diagnose::read::standing::RECENT_SECS;
-use crate::model::cluster::Cluster;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::on_lost_node;
-use crate::model::statement::Statement;
 
 /// The pods that take part in a replacement.
 pub(super) struct Rollouts<'a> {

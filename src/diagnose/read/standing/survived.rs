@@ -7,11 +7,11 @@ use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::{Role, Tag};
+use porthole_model::cluster::Cluster;
+use porthole_model::provenance::Series;
 
 use crate::diagnose::read::standing::{MIN_REPEATS, Resolution, Standing};
 use crate::diagnose::read::{Message, Record};
-use crate::model::cluster::Cluster;
-use crate::model::provenance::Series;
 
 /// A program that stops because of an error logs a line or two about its shutdown first.
 const MIN_LINES_OF_WORK: u32 = 2;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+
 use crate::diagnose::recovery::matcher::Matcher;
 use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::diagnose::result::finding::Finding;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
 
 pub(super) struct Index<'a> {
     pub diagnosis: &'a Diagnosis,

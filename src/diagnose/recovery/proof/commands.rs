@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use porthole_base::command_line::CommandLine;
 use porthole_base::order::Set;
 use porthole_base::span::Span;
+use porthole_model::log_fact::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
+use porthole_model::provenance::Origin;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::proof::logs::is_complaint;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::texts::recovery_proof as texts;
-use crate::model::log_fact::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
-use crate::model::provenance::Origin;
 
 #[derive(Clone, Copy)]
 pub(super) struct Run<'a> {

@@ -7,6 +7,10 @@ use porthole_base::strings::template_of;
 use porthole_base::time::Clock;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::entry::Harm;
+use porthole_model::identity::WorkloadId;
+use porthole_model::log_fact::{LogFact, LogText};
+use porthole_model::provenance::{Activity, Origin, Series};
+use porthole_model::traffic::{Answered, Flow, MIN_SUCCESSES, TREND, has_recovered};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::read::standing::RECENT_SECS;
@@ -15,10 +19,6 @@ use crate::diagnose::read::standing::requests::flows_of;
 use crate::diagnose::recovery::failure::{is_shown, writer_of};
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::texts::recovery_proof as texts;
-use crate::model::identity::WorkloadId;
-use crate::model::log_fact::{LogFact, LogText};
-use crate::model::provenance::{Activity, Origin, Series};
-use crate::model::traffic::{Answered, Flow, MIN_SUCCESSES, TREND, has_recovered};
 
 /// Even a frequent error pauses for a while if it comes with requests. So this many must be overdue, within these bounds in seconds.
 const OVERDUE_ERRORS: i64 = 10;

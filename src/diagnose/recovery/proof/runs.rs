@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use porthole_base::span::Span;
 use porthole_base::strings::{is_generated, scheduled_run, split_last_part};
 use porthole_base::time::{Stamp, parse_age};
+use porthole_model::health::Health;
+use porthole_model::identity::WorkloadId;
+use porthole_model::query::pods::pod_line;
+use porthole_model::workload::Outcome as JobOutcome;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::recovery::proof::{NewerOutputs, TestResult};
 use crate::diagnose::texts::recovery_proof as texts;
-use crate::model::health::Health;
-use crate::model::identity::WorkloadId;
-use crate::model::query::pods::pod_line;
-use crate::model::workload::Outcome as JobOutcome;
 
 /// Fields that the runs of one pipeline or schedule share.
 const SERIES_FIELDS: [&str; 5] = [

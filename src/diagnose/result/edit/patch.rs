@@ -1,11 +1,11 @@
 //! An edit as a kubectl command that applies it to the live object.
 
 use porthole_base::kind::Kind;
+use porthole_model::spec::{Content, Form, Node, Spec};
 
 use crate::diagnose::command::Command;
 use crate::diagnose::command::patch::{Patch, Value};
 use crate::diagnose::result::edit::{Change, Edit};
-use crate::model::spec::{Content, Form, Node, Spec};
 
 /// The path to a field: each key or index, with its value.
 type Path<'a> = Vec<(String, &'a Node)>;

@@ -1,9 +1,10 @@
 //! The fields that keep a claim from a volume.
 //! Sources: k8s.io/component-helpers, `FindMatchingVolume`; kubernetes/kubernetes, `checkVolumeSatisfyClaim`.
 
+use porthole_model::quantity::milli;
+use porthole_model::spec::{Node, Selector, is_placeholder, may_be_same_namespace};
+
 use crate::diagnose::prelude::*;
-use crate::model::quantity::milli;
-use crate::model::spec::{Node, Selector, is_placeholder, may_be_same_namespace};
 
 #[derive(Clone, Copy)]
 pub(super) enum Field {

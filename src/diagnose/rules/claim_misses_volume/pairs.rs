@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use porthole_base::time::DAY_SECS;
+use porthole_model::graph::is_similar;
+use porthole_model::query::storage::volume_status;
+use porthole_model::spec::{Node, may_be_same_namespace};
 
 use super::difference::{Difference, class_field, differences, volume_name};
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
-use crate::model::graph::is_similar;
-use crate::model::query::storage::volume_status;
-use crate::model::spec::{Node, may_be_same_namespace};
 
 /// With more pairs than this, only those that name each other are compared.
 const MAX_PAIRS: usize = 2_500;

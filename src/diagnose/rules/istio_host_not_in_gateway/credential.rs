@@ -4,13 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::is_similar;
+use porthole_model::spec::{Node, Selector, may_be_same_namespace};
 
 use super::{is_istio, show};
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_istio_host_not_in_gateway_credential as texts;
-use crate::model::graph::is_similar;
-use crate::model::spec::{Node, Selector, may_be_same_namespace};
 
 const FIELD: &str = "spec.servers.*.tls.credentialName";
 /// Among more Secrets than this, none is an evident counterpart.

@@ -1,13 +1,13 @@
 //! A workload against a `LimitRange`. Source: kubernetes/kubernetes plugin/pkg/admission/limitranger.
 
 use porthole_base::strings::truncate;
+use porthole_model::quantity::format_quantity;
+use porthole_model::spec::Node;
 
 use super::resources::{Workload, items, quantity};
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_exceeds_quota_limit_range as texts;
-use crate::model::quantity::format_quantity;
-use crate::model::spec::Node;
 
 /// A value of the workload and the bound that it violates.
 struct Violation<'a> {

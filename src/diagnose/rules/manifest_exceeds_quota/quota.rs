@@ -2,13 +2,13 @@
 
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_model::quantity::format_quantity;
+use porthole_model::spec::Node;
 
 use super::resources::{Workload, quantity};
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_exceeds_quota_quota as texts;
-use crate::model::quantity::format_quantity;
-use crate::model::spec::Node;
 
 /// The fault of one workload, whatever else runs in the namespace.
 pub(super) fn alone(cluster: &Cluster, quota: &Spec, workload: &Workload<'_>) -> Option<Candidate> {

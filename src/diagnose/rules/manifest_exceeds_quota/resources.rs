@@ -1,8 +1,9 @@
 //! The requests and limits that the pods of a manifest get, after defaults.
 
+use porthole_model::quantity::milli;
+use porthole_model::spec::Node;
+
 use crate::diagnose::prelude::*;
-use crate::model::quantity::milli;
-use crate::model::spec::Node;
 
 /// A workload with the ranges of its namespace.
 pub(super) struct Workload<'a> {

@@ -2,10 +2,10 @@
 
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_model::spec::Node;
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_pod_security_controls as texts;
-use crate::model::spec::Node;
 
 const CAPABILITIES: &str =
     "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT";

@@ -1,10 +1,11 @@
 //! Fields of a role binding's subjects that depend on the kind of the subject.
 
+use porthole_model::spec::Node;
+
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::Scope;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_access as texts;
-use crate::model::spec::Node;
 
 const RBAC_GROUP: &str = "rbac.authorization.k8s.io";
 

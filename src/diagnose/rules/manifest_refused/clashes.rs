@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use porthole_model::spec::{Node, Spec};
+
 use super::fault::{Fault, given, shown};
 use super::scope::Scope::{self, Container, Of, Peer, PodSpec, Probe};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_clashes as texts;
-use crate::model::spec::{Node, Spec};
 
 /// Where a map is, and the keys of which it may have only one, separated by spaces.
 const EXCLUSIVE: &[(Scope, &str, &str)] = &[

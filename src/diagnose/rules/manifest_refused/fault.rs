@@ -1,11 +1,11 @@
 //! One reason to refuse an object, and the wordings that several checks share.
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::edit_distance;
+use porthole_model::spec::{Content, Node, is_placeholder};
 
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_fault as texts;
-use crate::model::graph::edit_distance;
-use crate::model::spec::{Content, Node, is_placeholder};
 
 /// One reason to refuse an object.
 pub(super) struct Fault {

@@ -1,11 +1,12 @@
 //! Fields of a Service, a route or a `NetworkPolicy` that depend on each other.
 
+use porthole_model::spec::{Content, Node};
+
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::GATEWAY_API;
 use super::scope::Scope::Of;
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_network as texts;
-use crate::model::spec::{Content, Node};
 
 pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
     let mut faults = Vec::new();

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::closest;
+use porthole_model::quantity::milli;
+use porthole_model::spec::{Content, Node};
 
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::Scope::{Container, LabelSelector, NodeTerm, PodSpec, Probe};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_pods as texts;
-use crate::model::graph::closest;
-use crate::model::quantity::milli;
-use crate::model::spec::{Content, Node};
 
 pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
     let mut faults = Vec::new();

@@ -1,9 +1,10 @@
 //! Fields that are required and have no default.
 
+use porthole_model::spec::Spec;
+
 use super::fault::{Fault, lacks};
 use super::scope::CONTROLLERS;
 use super::scope::Scope::{self, Claim, Container, Of, PodSpec, Probe};
-use crate::model::spec::Spec;
 
 const BINDINGS: Scope = Of("RoleBinding ClusterRoleBinding");
 

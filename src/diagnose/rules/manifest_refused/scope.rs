@@ -1,6 +1,6 @@
 //! The parts of an object from which the paths in the tables start.
 
-use crate::model::spec::{Node, Spec};
+use porthole_model::spec::{Node, Spec};
 
 pub(super) const GATEWAY_API: &str = "gateway.networking.k8s.io";
 /// The kinds that need a label selector for their own pods.

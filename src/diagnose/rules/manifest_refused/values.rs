@@ -1,6 +1,9 @@
 //! Fields whose value is refused whatever the other fields say.
 
 use porthole_base::strings::truncate;
+use porthole_model::graph::closest;
+use porthole_model::spec::NOT_BASE64;
+use porthole_model::spec::{Content, Node, is_placeholder};
 
 use self::Allowed::{Base64, Between, Keys, NodePort, OneOf, Written};
 use super::fault::{Fault, shown};
@@ -8,9 +11,6 @@ use super::formats::Format::{self, Cidr, DataKey, DnsLabel, DnsName, Host, Label
 use super::scope::Scope::{self, Claim, Container, LabelSelector, Metadata, NodeTerm, Of, Peer, PodSpec, Probe};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_values as texts;
-use crate::model::graph::closest;
-use crate::model::spec::NOT_BASE64;
-use crate::model::spec::{Content, Node, is_placeholder};
 
 #[derive(Clone, Copy)]
 enum Allowed {

@@ -1,12 +1,12 @@
 //! Fields of a controller or an autoscaler that contradict each other.
 
 use porthole_base::strings::truncate;
+use porthole_model::spec::{Content, Node, Selector};
 
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::{CONTROLLERS, Scope, is_among};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_manifest_refused_workloads as texts;
-use crate::model::spec::{Content, Node, Selector};
 
 pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
     let checks: [fn(&Spec) -> Option<Fault>; 5] =

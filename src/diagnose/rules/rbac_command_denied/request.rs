@@ -1,8 +1,7 @@
 //! The permission that a kubectl command needs. Source: kubernetes.io, "Authorization", request verbs.
 
 use porthole_base::kind::Kind;
-
-use crate::model::spec::{Node, is_placeholder};
+use porthole_model::spec::{Node, is_placeholder};
 
 /// Flags whose value may be the next word.
 const WITH_VALUE: &str = "-n --namespace -o --output -l --selector --field-selector -c --container -p --patch --type --sort-by --tail \

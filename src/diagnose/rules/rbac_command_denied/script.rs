@@ -1,8 +1,7 @@
 //! Finds the kubectl commands that a container runs, directly or in a shell script.
 
 use porthole_base::span::Span;
-
-use crate::model::spec::Node;
+use porthole_model::spec::Node;
 
 /// Words of the shell that may precede a command.
 const KEYWORDS: [&str; 9] = ["if", "then", "else", "elif", "do", "while", "until", "exec", "{"];

@@ -2,12 +2,12 @@
 //! Sources: kubernetes.io, "Resource Management for Pods and Containers", "DNS for Services and Pods" and "Volumes".
 
 use porthole_base::span::Span;
+use porthole_model::graph::Relation;
+use porthole_model::spec::Node;
 
 use super::trap::{Site, Trap};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_spec_trap_pods as texts;
-use crate::model::graph::Relation;
-use crate::model::spec::Node;
 
 const MOUNTS: &str = "initContainers|containers.*.volumeMounts.*";
 const SYSTEM_DIRECTORIES: [&str; 6] = ["/etc", "/bin", "/lib", "/usr", "/usr/bin", "/usr/lib"];

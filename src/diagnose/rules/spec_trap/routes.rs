@@ -1,11 +1,12 @@
 //! Traps in Ingresses and other routes.
 //! Sources: kubernetes.io, "Ingress"; ingress-nginx, "Rewrite" and `buildProxyPass`; the references of the Gateway API and Istio.
 
+use porthole_model::graph::edit_distance;
+use porthole_model::spec::{Node, is_placeholder};
+
 use super::trap::{Site, Trap, has_annotation, rule_hosts};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_spec_trap_routes as texts;
-use crate::model::graph::edit_distance;
-use crate::model::spec::{Node, is_placeholder};
 
 const PATHS: &str = "spec.rules.*.http.paths.*";
 const CLASS: &str = "kubernetes.io/ingress.class";

@@ -1,10 +1,11 @@
 //! Traps in Services and load balancers.
 //! Sources: kubernetes.io, "Service"; metallb.io, "Configuration" and "Usage".
 
+use porthole_model::graph::{Address, Relation};
+
 use super::trap::{Site, Trap, has_annotation};
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::rules_spec_trap_services as texts;
-use crate::model::graph::{Address, Relation};
 
 pub(super) const TRAPS: &[Trap] = &[
     Trap { when: |it| is_load_balancer(it) && uses_metallb(it), ..EXTERNAL_IP },

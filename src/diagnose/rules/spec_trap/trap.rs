@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Text;
 use porthole_base::span::Span;
+use porthole_model::spec::Node;
 
 use crate::diagnose::prelude::*;
-use crate::model::spec::Node;
 
 /// Matches every object with a pod template. Its paths begin at the pod's `spec`.
 pub(super) const POD: &str = "*";

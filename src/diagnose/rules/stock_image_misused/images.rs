@@ -1,6 +1,6 @@
 //! What official images do when they run without settings. Sources: their Dockerfiles and entrypoint scripts.
 
-use crate::model::spec::Node;
+use porthole_model::spec::Node;
 
 #[derive(Clone, Copy)]
 pub(super) struct Image {

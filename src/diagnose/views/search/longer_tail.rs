@@ -1,9 +1,10 @@
 //! A tail that is full of stack traces shows too few errors and requests to judge them.
 
+use porthole_model::log_fact::LogText;
+use porthole_model::provenance::COLLECTOR_LOG_OPTIONS;
+
 use crate::diagnose::prelude::*;
 use crate::diagnose::texts::views_search as texts;
-use crate::model::log_fact::LogText;
-use crate::model::provenance::COLLECTOR_LOG_OPTIONS;
 
 const LONG_TAIL_LINES: u32 = 2_000;
 /// The errors of a log are stack traces if it has at least this many lines for each.

@@ -3,11 +3,11 @@
 use porthole_base::i18n::{Phrase, Text, thousands};
 use porthole_base::pod_status::PodState;
 use porthole_base::{phrase, text};
+use porthole_model::pod::Container;
+use porthole_model::spec::{ContainerPort, Node, Spec};
 
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::facts::{below, pair, seen};
-use crate::model::pod::Container;
-use crate::model::spec::{ContainerPort, Node, Spec};
 
 const IMAGE: Text = text!("Image", "镜像");
 const REQUESTS: Text = text!("Requests", "资源请求");

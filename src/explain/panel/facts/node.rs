@@ -1,12 +1,12 @@
 //! The facts of a node.
 
 use porthole_base::text;
+use porthole_model::node::Node;
+use porthole_model::quantity::{format_quantity, milli};
 
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{conditions, labels, list, pair, pod_list, records, seen};
-use crate::model::node::Node;
-use crate::model::quantity::{format_quantity, milli};
 
 /// Adds the facts, events, logs and sources of a node.
 pub(crate) fn add(draft: &mut Draft<'_>, node: &Node) {

@@ -3,18 +3,18 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::identity::{UNKNOWN_KIND, WorkloadId, runs_pods, without_ids};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::replicas::{pods_behind, shown_selector};
+use porthole_model::query::workload::{replica_set, workload_name};
+use porthole_model::spec::{Node, Selector, ServicePort, Spec};
 
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{containers, list, namespace_link, pair, pod_list, readiness, records, relations, seen};
-use crate::model::cluster::{Cluster, Other};
-use crate::model::identity::{UNKNOWN_KIND, WorkloadId, runs_pods, without_ids};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_status;
-use crate::model::query::replicas::{pods_behind, shown_selector};
-use crate::model::query::workload::{replica_set, workload_name};
-use crate::model::spec::{Node, Selector, ServicePort, Spec};
 
 /// Fields that any kind may have, by their name in the API and their path.
 const FIELDS: [(&str, &str); 12] = [

@@ -3,6 +3,10 @@
 use porthole_base::i18n::thousands;
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::workload::workload_name;
 
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
@@ -11,10 +15,6 @@ use crate::explain::panel::facts::{
 };
 use crate::explain::panel::tone::pod_tone;
 use crate::explain::words::span_of;
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::workload::workload_name;
 
 /// Adds the facts, events, logs and sources of a pod. `node` is the name of its node, if known.
 pub(crate) fn add(draft: &mut Draft<'_>, pod: &Pod, node: Option<&str>) {

@@ -6,17 +6,17 @@ use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_model::cluster::Cluster;
+use porthole_model::event::Event;
+use porthole_model::log_fact::LogText;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::spec::Node;
 
 use crate::explain::inspection::{EventRow, Excerpt};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;
 use crate::explain::words::ago;
-use crate::model::cluster::Cluster;
-use crate::model::event::Event;
-use crate::model::log_fact::LogText;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::spec::Node;
 
 const MAX_EVENTS: usize = 50;
 const MAX_EXCERPTS: usize = 4;

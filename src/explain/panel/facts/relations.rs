@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Break, Reference, Relation, State};
+use porthole_model::object_ref::ObjectRef;
 
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
 use crate::explain::panel::sentences;
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Break, Reference, Relation, State};
-use crate::model::object_ref::ObjectRef;
 
 /// Maximum number of Services suggested for "Can it reach …?".
 const MAX_TARGETS: usize = 200;

@@ -6,6 +6,12 @@ use porthole_base::pod_status::PodState;
 use porthole_base::span::Seen;
 use porthole_base::time::age;
 use porthole_base::{phrase, text};
+use porthole_model::part::PartId;
+use porthole_model::pod::{Container, is_token_path};
+use porthole_model::probe::without_thresholds;
+use porthole_model::quantity::milli;
+use porthole_model::query::pods::pod_status;
+use porthole_model::spec::{ContainerPort, Node};
 
 use crate::diagnose::families::probes::budget_of;
 use crate::explain::incident::State;
@@ -17,12 +23,6 @@ use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::pod_health;
 use crate::layout::scene::{Caption, Figure, Health, Setting, Symbol};
-use crate::model::part::PartId;
-use crate::model::pod::{Container, is_token_path};
-use crate::model::probe::without_thresholds;
-use crate::model::quantity::milli;
-use crate::model::query::pods::pod_status;
-use crate::model::spec::{ContainerPort, Node};
 
 pub(super) const LAST_RUN: Text = text!("Last run", "上次运行");
 const MAX_CONTAINERS: usize = 30;

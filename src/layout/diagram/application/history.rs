@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::strings::shorten;
+use porthole_model::statement::{Carrier, Statement};
 
 use crate::explain::incident::start::sources;
 use crate::explain::words::ago;
@@ -13,7 +14,6 @@ use crate::layout::diagram::application::subject::Subject;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::scene::{Setting, Symbol};
-use crate::model::statement::{Carrier, Statement};
 
 const MAX_LINES: usize = 7;
 const MAX_LINE_BYTES: usize = 260;

@@ -3,6 +3,12 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::graph::Relation;
+use porthole_model::identity::whole_of;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::rollout::{Rollouts, revision_of};
+use porthole_model::spec::{Node, Selector};
 
 use crate::explain::incident::dependencies::missing;
 use crate::layout::diagram::application::containers::{cannot_pull, containers};
@@ -18,12 +24,6 @@ use crate::layout::health::Readiness;
 use crate::layout::objects::{pod_image, template_image};
 use crate::layout::scene::{Caption, Drawn, Health, Setting, Symbol};
 use crate::layout::workloads::gather::gather_in;
-use crate::model::graph::Relation;
-use crate::model::identity::whole_of;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::rollout::{Rollouts, revision_of};
-use crate::model::spec::{Node, Selector};
 
 const MAX_REVISIONS: usize = 3;
 const MAX_CHANGES: usize = 2;

@@ -1,6 +1,7 @@
 //! A card with settings, and a column of them.
 
 use porthole_base::order::SharedSort;
+use porthole_model::part::PartId;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::card::ObjectCard;
@@ -9,7 +10,6 @@ use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::wires::Wire;
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Caption, Face, Format, Health, Setting, Shape};
-use crate::model::part::PartId;
 
 /// Room for the arrow from one panel to the next.
 const ARROW: f32 = 26.0;

@@ -5,6 +5,9 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::pod::Pod;
+use porthole_model::quantity::format_quantity;
+use porthole_model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
 
 use crate::diagnose::families::pending::{counts, deciding_reason};
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason};
@@ -15,9 +18,6 @@ use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::nodes::capacity::requested;
 use crate::layout::scene::{Figure, Health, Setting, Symbol};
-use crate::model::pod::Pod;
-use crate::model::quantity::format_quantity;
-use crate::model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
 
 const MAX_NODES: usize = 4;
 

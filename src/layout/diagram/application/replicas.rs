@@ -6,6 +6,13 @@ use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::time::age;
+use porthole_model::cluster::Cluster;
+use porthole_model::comparison::{Baseline, Comparer};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::list_names;
+use porthole_model::rollout::Rollouts;
+use porthole_model::traffic::Answered;
 
 use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::application::panel::Panel;
@@ -14,13 +21,6 @@ use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::{is_serving, pod_health};
 use crate::layout::scene::{Figure, Health, Setting, Symbol};
-use crate::model::cluster::Cluster;
-use crate::model::comparison::{Baseline, Comparer};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::list_names;
-use crate::model::rollout::Rollouts;
-use crate::model::traffic::Answered;
 
 const MAX_REQUESTS: usize = 40;
 const MAX_DIFFERENCES: usize = 5;

@@ -6,6 +6,11 @@ use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::statement::{Carrier, Statement};
 
 use crate::diagnose::read::scheduler::{Refusal, refusal};
 use crate::explain::incident::State;
@@ -17,11 +22,6 @@ use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::generic;
 use crate::layout::diagram::map::inventory::{Inventory, Item};
 use crate::layout::health::{Ranked, pod_health};
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
-use crate::model::statement::{Carrier, Statement};
 
 /// A finding can quote thousands of lines.
 const MAX_LINES: usize = 12;

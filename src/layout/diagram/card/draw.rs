@@ -1,12 +1,13 @@
 //! The size of a card, and its two forms on a canvas: the card with a border, and the row of a list.
 
+use porthole_model::products;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{caption_ems, ems};
 use crate::layout::scene::{Caption, Cells, Face, Format, Head, Health, Shape};
-use crate::model::products;
 
 const PITCH: f32 = 10.0;
 const MIN_WIDTH: f32 = 110.0;

@@ -3,6 +3,14 @@
 use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::text;
+use porthole_model::component::Role;
+use porthole_model::hosting::neutral_store_name;
+use porthole_model::node::Node;
+use porthole_model::node_trouble::{Trouble, node_trouble};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::records::record;
+use porthole_model::topology::{ControlPlaneNode, Presence};
 
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
@@ -14,14 +22,6 @@ use crate::layout::diagram::incident_lines::health_of;
 use crate::layout::health::{Ranked, node_health, object_health};
 use crate::layout::scene::{Caption, Drawn, Health, Symbol};
 use crate::layout::site::{Whereabouts, stopped_kubelet};
-use crate::model::component::Role;
-use crate::model::hosting::neutral_store_name;
-use crate::model::node::Node;
-use crate::model::node_trouble::{Trouble, node_trouble};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::records::record;
-use crate::model::topology::{ControlPlaneNode, Presence};
 use crate::report::Report;
 
 /// Every node that the text lists, that a pod runs on, or that has a fault.

@@ -3,14 +3,14 @@
 use std::cmp::Reverse;
 
 use porthole_base::phrase;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::pod_status;
 
 use crate::layout::diagram::card::{MAX_DOTS, ObjectCard};
 use crate::layout::diagram::chips::words;
 use crate::layout::health::{Ranked, Readiness, is_serving, pod_health, pods_ready};
 use crate::layout::scene::{Caption, Symbol};
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_status;
 
 /// The caller lists the objects, because a workload can have thousands of pods.
 pub(in crate::layout::diagram) fn of_pods(report: &Ranked<'_>, id: PartId, name: Caption, symbol: Symbol, pods: &[&Pod]) -> ObjectCard {

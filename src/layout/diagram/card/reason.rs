@@ -2,13 +2,13 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Caption, Symbol};
-use crate::model::object_ref::ObjectRef;
 
 /// The objects of a card are sorted so that the first ones have its findings.
 const MAX_OBJECTS: usize = 24;

@@ -6,6 +6,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::graph::{Break, Reference, Relation, State};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 
 use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::chips::words;
@@ -15,9 +18,6 @@ use crate::layout::diagram::map::inventory::{Inventory, MAX_ENDS};
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::scene::{Caption, Drawn, Health, Symbol};
 use crate::layout::site::Site;
-use crate::model::graph::{Break, Reference, Relation, State};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 
 /// More or longer labels would hide the arrows of a route.
 const MAX_LABELLED_ARROWS: usize = 12;

@@ -2,14 +2,14 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_model::cluster::Cluster;
+use porthole_model::graph::{Break, Reference, Relation, State};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::spec::Node;
 
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::scene::Caption;
-use crate::model::cluster::Cluster;
-use crate::model::graph::{Break, Reference, Relation, State};
-use crate::model::object_ref::ObjectRef;
-use crate::model::spec::Node;
 
 /// Two labels, each followed by its value, for the first broken reference that one of the `holders` has.
 pub(super) fn callout<'a>(cluster: &Cluster, focus: &Focus<'_>, holders: impl Iterator<Item = &'a ObjectRef>) -> Option<Vec<Caption>> {

@@ -5,6 +5,15 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::{Placement, Role};
+use porthole_model::identity::{UNKNOWN_KIND, without_ids};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::pod_status;
+use porthole_model::records::record_of_pod;
+use porthole_model::spec::Form;
 
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pods;
@@ -15,15 +24,6 @@ use crate::layout::objects::{object_ref, pod_image, ready_health, template_image
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::layout::traffic::routes::{hosts, is_way_in};
 use crate::layout::workloads::gather::Draft;
-use crate::model::cluster::Cluster;
-use crate::model::component::{Placement, Role};
-use crate::model::identity::{UNKNOWN_KIND, without_ids};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_status;
-use crate::model::records::record_of_pod;
-use crate::model::spec::Form;
 
 /// A workload's card lists this many pods, the least healthy first.
 const MAX_PODS: usize = 500;

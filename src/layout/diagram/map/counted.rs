@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_model::cluster::Cluster;
+use porthole_model::records::record_of_pod;
 
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::group;
@@ -12,8 +14,6 @@ use crate::layout::diagram::map::services::WORKLOAD_ENDINGS;
 use crate::layout::health::{Ranked, Readiness, pod_health};
 use crate::layout::scene::{Caption, Health, Symbol};
 use crate::layout::workloads::gather::{Draft, Drafts, gather_in};
-use crate::model::cluster::Cluster;
-use crate::model::records::record_of_pod;
 
 /// The workloads of a namespace that always have a card. Its tile has room for fewer.
 const LISTED: usize = 90;

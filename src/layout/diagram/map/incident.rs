@@ -5,6 +5,9 @@ use std::collections::BTreeSet;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::topology::Presence;
 
 use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
@@ -19,9 +22,6 @@ use crate::layout::diagram::opening::is_live;
 use crate::layout::health::Ranked;
 use crate::layout::scene::{Drawn, Health, Symbol};
 use crate::layout::site::Site;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::topology::Presence;
 
 /// Maximum number of cards for the objects of other incidents.
 const MAX_OTHER_FAULTS: usize = 200;

@@ -5,9 +5,9 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use porthole_base::order::equal_range;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::layout::diagram::card::ObjectCard;
-use crate::model::object_ref::ObjectRef;
 
 /// The card of each object.
 #[derive(Clone, Default)]

@@ -4,6 +4,10 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use porthole_base::kind::Kind;
+use porthole_model::component::{Placement, Role};
+use porthole_model::graph::Relation;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::focus::Focus;
@@ -18,10 +22,6 @@ use crate::layout::scene::{Caption, Drawn, Setting, Symbol};
 use crate::layout::traffic::routes::is_way_in;
 use crate::layout::workloads::gather::{Draft, gather_each};
 use crate::layout::workloads::owner;
-use crate::model::component::{Placement, Role};
-use crate::model::graph::Relation;
-use crate::model::identity::WorkloadId;
-use crate::model::object_ref::ObjectRef;
 
 /// A selector can match thousands of pods. These many are enough to find their workloads.
 pub(super) const MAX_ENDS: usize = 200;

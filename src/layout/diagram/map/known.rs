@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::part::PartId;
+use porthole_model::records::record;
 
 use crate::explain::components::peer;
 use crate::layout::diagram::card::ObjectCard;
@@ -12,8 +14,6 @@ use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::inventory::{Inventory, Item};
 use crate::layout::diagram::wires::Wire;
 use crate::layout::scene::{Health, Symbol};
-use crate::model::part::PartId;
-use crate::model::records::record;
 
 pub(super) const API_SERVER: &str = "kube-apiserver";
 /// With more workloads for one record, the record does not say which of them is called.

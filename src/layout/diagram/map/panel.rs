@@ -1,6 +1,7 @@
 //! Draws a namespace or a product as a panel with its map.
 
 use porthole_base::{phrase, text};
+use porthole_model::part::PartId;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -12,7 +13,6 @@ use crate::layout::diagram::map::selection::Selection;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::health::Readiness;
 use crate::layout::scene::{Caption, Edge, Health, Shape};
-use crate::model::part::PartId;
 
 /// How many pods of these cards are ready, or else how many workloads they are.
 pub(super) fn summary<'a>(items: impl Iterator<Item = &'a Item> + Clone) -> Option<Caption> {

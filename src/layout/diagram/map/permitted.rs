@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::phrase;
+use porthole_model::part::PartId;
+use porthole_model::spec::{Selector, Spec};
 
 use crate::layout::diagram::map::arrows::Arrow;
 use crate::layout::diagram::map::inventory::Inventory;
 use crate::layout::health::Ranked;
 use crate::layout::scene::Health;
-use crate::model::part::PartId;
-use crate::model::spec::{Selector, Spec};
 
 /// A selector that matches more workloads names a group, not a caller.
 const MAX_MATCHES: usize = 2;

@@ -4,6 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Other;
+use porthole_model::part::PartId;
+use porthole_model::query::services::is_external_name;
 
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::map::arrows::Arrow;
@@ -15,9 +18,6 @@ use crate::layout::objects::object_ref;
 use crate::layout::scene::{Caption, Health, Symbol};
 use crate::layout::traffic::behind::{Behind, Index};
 use crate::layout::traffic::ports::{exposure, node_ports, ports};
-use crate::model::cluster::Other;
-use crate::model::part::PartId;
-use crate::model::query::services::is_external_name;
 
 /// Endings that only repeat the kind of an object.
 const SERVICE_ENDINGS: [&str; 4] = ["-service", "-svc", "-srv", "-headless"];

@@ -1,12 +1,12 @@
 //! Chooses the icon of a card.
 
 use porthole_base::kind::Kind;
+use porthole_model::identity::stores::{DATABASES, QUEUES, names_store};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::records::{Record, drawn_role};
 
 use crate::layout::scene::Symbol;
 use crate::layout::traffic::routes::is_way_in;
-use crate::model::identity::stores::{DATABASES, QUEUES, names_store};
-use crate::model::object_ref::ObjectRef;
-use crate::model::records::{Record, drawn_role};
 
 /// The default ports of `MySQL`, `PostgreSQL`, Redis, Cassandra, Memcached and `MongoDB`; and those of NATS, AMQP and Kafka.
 const DATABASE_PORTS: [&str; 6] = ["3306", "5432", "6379", "9042", "11211", "27017"];

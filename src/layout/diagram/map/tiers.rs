@@ -2,13 +2,13 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_model::component::Role;
 
 use crate::layout::diagram::chips::column_width;
 use crate::layout::diagram::map::inventory::Item;
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::layered::{Drawing, Tier};
 use crate::layout::scene::Symbol;
-use crate::model::component::Role;
 
 const TITLES: [Text; 4] = [text!("Entry", "入口"), text!("Front end", "前端"), text!("Workloads", "工作负载"), text!("Data", "数据")];
 /// The last words of the names of front ends.

@@ -6,6 +6,11 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::Text;
 use porthole_base::order::SharedSort;
 use porthole_base::{phrase, text};
+use porthole_model::component::{Placement, Role};
+use porthole_model::part::{PartId, Section};
+use porthole_model::product::Product;
+use porthole_model::products::product;
+use porthole_model::records::{drawn_role, naming_record, record};
 
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -14,11 +19,6 @@ use crate::layout::diagram::map::inventory::{Inventory, Item};
 use crate::layout::diagram::overview::shelf::Shelf;
 use crate::layout::diagram::overview::{fold, middle};
 use crate::layout::scene::{Caption, Symbol};
-use crate::model::component::{Placement, Role};
-use crate::model::part::{PartId, Section};
-use crate::model::product::Product;
-use crate::model::products::product;
-use crate::model::records::{drawn_role, naming_record, record};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::layout::diagram) enum Place {

@@ -2,6 +2,9 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_model::hosting::{Hosting, hosting};
+use porthole_model::part::{PartId, Section};
+use porthole_model::records::record;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -15,9 +18,6 @@ use crate::layout::diagram::overview::shelf::{Shelf, draw_in_heading};
 use crate::layout::diagram::wires::{Route, Wire};
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Caption, Drawn, Head, Health, Shape};
-use crate::model::hosting::{Hosting, hosting};
-use crate::model::part::{PartId, Section};
-use crate::model::records::record;
 use crate::report::Report;
 
 const MAX_WIDTH: f32 = 250.0;

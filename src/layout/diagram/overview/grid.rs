@@ -1,5 +1,7 @@
 //! The namespaces of a small cluster as frames of cards, which share the columns of the bands above and below.
 
+use porthole_model::part::PartId;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::map::panel;
@@ -8,7 +10,6 @@ use crate::layout::diagram::overview::scale::Scale;
 use crate::layout::diagram::overview::tile::Tile;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Head, Shape};
-use crate::model::part::PartId;
 
 pub(super) struct Grid<'a> {
     scale: Scale,

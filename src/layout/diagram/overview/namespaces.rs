@@ -1,6 +1,7 @@
 //! Fits the tiles of the namespaces into the middle of the cluster level.
 
 use porthole_base::phrase;
+use porthole_model::part::PartId;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -14,7 +15,6 @@ use crate::layout::diagram::overview::tile::{Detail, MAX_LISTED, MAX_ROWS, Tile}
 use crate::layout::diagram::overview::{fold, middle};
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::Shape;
-use crate::model::part::PartId;
 
 const MIN_TILE_WIDTH: f32 = 250.0;
 const MIN_LIST_WIDTH: f32 = 200.0;

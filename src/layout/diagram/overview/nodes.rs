@@ -1,6 +1,11 @@
 //! The nodes on the cluster level.
 
 use porthole_base::phrase;
+use porthole_model::component::Role;
+use porthole_model::part::PartId;
+use porthole_model::product::Product;
+use porthole_model::quantity::format_quantity;
+use porthole_model::query::node_fit::allocatable;
 
 use crate::layout::card::Card;
 use crate::layout::diagram::Survey;
@@ -13,11 +18,6 @@ use crate::layout::diagram::overview::shelf::Shelf;
 use crate::layout::health::{Ranked, Readiness};
 use crate::layout::nodes::capacity::meters;
 use crate::layout::scene::Caption;
-use crate::model::component::Role;
-use crate::model::part::PartId;
-use crate::model::product::Product;
-use crate::model::quantity::format_quantity;
-use crate::model::query::node_fit::allocatable;
 
 /// No room shows more nodes, so the pods of the others are not counted.
 const MAX_DETAILED: usize = 120;

@@ -1,5 +1,7 @@
 //! A band across the cluster level, with rows of equal cards.
 
+use porthole_model::part::PartId;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::card::ObjectCard;
@@ -8,7 +10,6 @@ use crate::layout::diagram::overview::scale::Scale;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::{BOLD, caption_ems};
 use crate::layout::scene::{Face, Head, Shape};
-use crate::model::part::PartId;
 
 /// The limits for a card of one line.
 const MIN_LINE_WIDTH: f32 = 140.0;

@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::application::is_system_namespace;
+use porthole_model::cluster::Cluster;
+use porthole_model::product::Product;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -19,9 +22,6 @@ use crate::layout::diagram::map::{MAX_SMALL, panel};
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::caption_ems;
 use crate::layout::scene::{Caption, Drawn, Face, Health, Shape, Symbol};
-use crate::model::application::is_system_namespace;
-use crate::model::cluster::Cluster;
-use crate::model::product::Product;
 
 /// Only the first namespaces can show their workloads, and each only its first.
 pub(super) const MAX_LISTED: usize = 24;

@@ -1,5 +1,7 @@
 //! The cluster level around an incident: one namespace or product as a map, and the rest in rows above and below it.
 
+use porthole_model::product::Product;
+
 use crate::layout::canvas::Canvas;
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
@@ -12,7 +14,6 @@ use crate::layout::diagram::overview::shelf::Shelf;
 use crate::layout::diagram::overview::{middle, tile};
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::health::Ranked;
-use crate::model::product::Product;
 
 /// The room for the other namespaces at each level of detail.
 const HEIGHTS: [f32; 7] = [72.0, 120.0, 146.0, 192.0, 260.0, 400.0, 2000.0];

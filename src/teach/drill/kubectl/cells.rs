@@ -6,12 +6,12 @@ use std::cell::OnceCell;
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
 use porthole_base::time::duration::human_duration;
+use porthole_model::cluster::Other;
+use porthole_model::node::Node;
+use porthole_model::pod::Pod;
+use porthole_model::spec::Node as Tree;
 use porthole_read::parse::table::kinds::printed;
 
-use crate::model::cluster::Other;
-use crate::model::node::Node;
-use crate::model::pod::Pod;
-use crate::model::spec::Node as Tree;
 use crate::teach::drill::kubectl::select::of_row;
 use crate::teach::drill::kubectl::{Kubectl, object_cells};
 use crate::teach::drill::pasted::{Form, Sighting};

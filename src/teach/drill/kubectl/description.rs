@@ -6,9 +6,9 @@ mod writer;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::time::duration::human_duration;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::spec::Node;
 
-use crate::model::object_ref::ObjectRef;
-use crate::model::spec::Node;
 use crate::teach::drill::answer::Line;
 use crate::teach::drill::kubectl::description::writer::{Writer, capitalised};
 use crate::teach::drill::kubectl::{Kubectl, Namespaces};

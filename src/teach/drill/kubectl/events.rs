@@ -4,8 +4,8 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::time::duration::human_duration;
 use porthole_base::time::parse_age;
+use porthole_model::event::Event;
 
-use crate::model::event::Event;
 use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};

@@ -6,8 +6,8 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::phrase;
+use porthole_model::object_ref::ObjectRef;
 
-use crate::model::object_ref::ObjectRef;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};

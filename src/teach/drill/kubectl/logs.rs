@@ -3,11 +3,11 @@
 use porthole_base::kind::Kind;
 use porthole_base::pod_status::PodState;
 use porthole_base::time::Stamp;
+use porthole_model::identity::WorkloadId;
+use porthole_model::pod::{Container, Pod};
+use porthole_model::query::workload::workload_name;
+use porthole_model::spec::Selector;
 
-use crate::model::identity::WorkloadId;
-use crate::model::pod::{Container, Pod};
-use crate::model::query::workload::workload_name;
-use crate::model::spec::Selector;
 use crate::teach::drill::answer::{Answer, Line, Lines, Outcome};
 use crate::teach::drill::kubectl::get::object;
 use crate::teach::drill::kubectl::offers::Missing;

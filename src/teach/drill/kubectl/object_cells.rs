@@ -3,8 +3,8 @@
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
 use porthole_base::time::duration::human_duration;
+use porthole_model::spec::Node;
 
-use crate::model::spec::Node;
 use crate::teach::drill::kubectl::tree::{joined, selector};
 
 /// The kind, the column, the path of its values, and the cell if there are none.

@@ -3,8 +3,8 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::provenance::COLLECTOR_LOG_OPTIONS;
 
-use crate::model::provenance::COLLECTOR_LOG_OPTIONS;
 use crate::teach::drill::answer::{Answer, Outcome};
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::pasted::{Form, Run, Sighting};

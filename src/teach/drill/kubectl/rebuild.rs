@@ -8,11 +8,11 @@ mod pod;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::{SourceId, Span};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::spec::{self, Content, Node};
 use porthole_read::parse::outline::outline;
 
 use self::nodes::{entry, list, map, put, text};
-use crate::model::object_ref::ObjectRef;
-use crate::model::spec::{self, Content, Node};
 use crate::session::Session;
 use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::kubectl::targets::api_version;

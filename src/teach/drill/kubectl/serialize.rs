@@ -2,8 +2,8 @@
 
 use porthole_base::order::SharedSort;
 use porthole_base::time::Stamp;
+use porthole_model::spec::{Content, Node};
 
-use crate::model::spec::{Content, Node};
 use crate::teach::drill::answer::{Line, Lines};
 
 /// Texts that YAML 1.1 reads as a boolean or as null unless they are quoted.

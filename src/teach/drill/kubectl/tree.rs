@@ -4,8 +4,8 @@ use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::span::{SourceId, Span};
 use porthole_base::tree::{Sort, Tree, Value, yaml};
+use porthole_model::spec::{Content, Node, Selector};
 
-use crate::model::spec::{Content, Node, Selector};
 use crate::teach::drill::answer::Lines;
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::kubectl::get::dedented;

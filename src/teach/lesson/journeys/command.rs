@@ -5,11 +5,11 @@ mod obstacles;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::hosting::{hosting, neutral_store_name};
+use porthole_model::products;
 
 use crate::explain::journey::{Actor, Area, Hop, Journey};
-use crate::model::cluster::Cluster;
-use crate::model::hosting::{hosting, neutral_store_name};
-use crate::model::products;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::command::obstacles::Obstacles;

@@ -5,14 +5,14 @@ mod target;
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::identity::whole_of;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::pod_status;
+use porthole_model::query::workload::workload_name;
 
 use crate::explain::journey::{Actor, Area, Journey, Station};
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::identity::whole_of;
-use crate::model::object_ref::ObjectRef;
-use crate::model::query::pods::pod_status;
-use crate::model::query::workload::workload_name;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::faults::Obstacle;

@@ -4,11 +4,11 @@ use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::{Placement, Role};
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::{on_lost_node, pod_line, pod_status, pods_of};
 
-use crate::model::cluster::Cluster;
-use crate::model::component::{Placement, Role};
-use crate::model::pod::Pod;
-use crate::model::query::pods::{on_lost_node, pod_line, pod_status, pods_of};
 use crate::teach::lesson::case::{Case, Input, plain};
 
 /// The API servers and how many of them are ready, if a complete list shows them.

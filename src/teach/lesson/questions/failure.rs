@@ -4,13 +4,13 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_model::cluster::Other;
+use porthole_model::component::Placement;
+use porthole_model::node::Node;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::workload::replica_set;
 
-use crate::model::cluster::Other;
-use crate::model::component::Placement;
-use crate::model::node::Node;
-use crate::model::pod::Pod;
-use crate::model::query::pods::pod_line;
-use crate::model::query::workload::replica_set;
 use crate::teach::lesson::case::{Case, Input, plain};
 use crate::teach::lesson::questions::store::members;
 use crate::whatif::timing::tolerates;

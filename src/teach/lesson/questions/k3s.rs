@@ -5,10 +5,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::hosting::{Hosting, hosting};
+use porthole_model::node::Node;
 
-use crate::model::cluster::Cluster;
-use crate::model::hosting::{Hosting, hosting};
-use crate::model::node::Node;
 use crate::teach::lesson::case::{Case, Input};
 
 fn is_k3s(cluster: &Cluster) -> bool {

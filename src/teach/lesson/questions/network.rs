@@ -3,11 +3,11 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_model::component::{Certainty, Role};
+use porthole_model::pod::Pod;
+use porthole_model::products;
+use porthole_model::query::pods::{pod_line, pods_of};
 
-use crate::model::component::{Certainty, Role};
-use crate::model::pod::Pod;
-use crate::model::products;
-use crate::model::query::pods::{pod_line, pods_of};
 use crate::teach::lesson::case::{Case, Input, plain};
 
 const COMMON: [&str; 4] = ["calico", "flannel", "cilium", "weave-net"];

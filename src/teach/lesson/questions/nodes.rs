@@ -5,11 +5,11 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Seen;
 use porthole_base::{phrase, text};
+use porthole_model::cluster::Cluster;
+use porthole_model::node::Node;
+use porthole_model::quantity::milli;
+use porthole_model::query::pods::{pod_line, pod_status};
 
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
-use crate::model::quantity::milli;
-use crate::model::query::pods::{pod_line, pod_status};
 use crate::teach::lesson::case::{Case, Input, plain};
 
 /// Maximum number of evidence lines for a count.

@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
+use porthole_model::cluster::Other;
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::{on_lost_node, pod_line, pods_of};
+use porthole_model::query::replicas::pods_behind;
+use porthole_model::query::services::pods_beside;
+use porthole_model::query::workload::workload_name;
 
-use crate::model::cluster::Other;
-use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::{on_lost_node, pod_line, pods_of};
-use crate::model::query::replicas::pods_behind;
-use crate::model::query::services::pods_beside;
-use crate::model::query::workload::workload_name;
 use crate::teach::lesson::case::{Case, Input, plain};
 
 const ADDRESS: &[&str] = &["CLUSTER-IP", "IP", "spec.clusterIP"];

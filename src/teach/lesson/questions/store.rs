@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::query::pods::pod_line;
+use porthole_model::topology::Presence;
 
-use crate::model::cluster::Cluster;
-use crate::model::query::pods::pod_line;
-use crate::model::topology::Presence;
 use crate::teach::lesson::case::{Case, Input};
 
 /// Adds each etcd member's line as evidence, or the list that it is missing from.

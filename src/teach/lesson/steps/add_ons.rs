@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use porthole_base::i18n::Phrase;
+use porthole_model::component::Role;
+use porthole_model::part::PartId;
+use porthole_model::records::{Record, record};
 
 use crate::explain::panel::explain;
-use crate::model::component::Role;
-use crate::model::part::PartId;
-use crate::model::records::{Record, record};
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;

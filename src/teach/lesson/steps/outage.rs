@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
 
-use crate::model::cluster::Cluster;
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
-use crate::model::pod::Pod;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;

@@ -3,8 +3,8 @@
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_model::cluster::Cluster;
 
-use crate::model::cluster::Cluster;
 use crate::teach::lesson::Rows;
 
 /// Number of rows that fit on a projector beside the question.

@@ -1,12 +1,12 @@
 //! The diagram for one step of a class: which parts are drawn, highlighted or powered off, and whose states are revealed.
 
 use porthole_base::phrase;
+use porthole_model::part::{PartId, Section};
 
 use crate::export::picture::fates::Fates;
 use crate::export::picture::simulated::simulated;
 use crate::layout::diagram::chips::{NODE_HEADING, PAD};
 use crate::layout::scene::{Caption, Health, Part, Scene, Shape};
-use crate::model::part::{PartId, Section};
 use crate::teach::lesson::Step;
 use crate::ui::lesson::class_state::{Class, HALVES};
 use crate::ui::lesson::homework::without_states;

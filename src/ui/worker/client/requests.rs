@@ -1,6 +1,8 @@
 //! One typed method for each request. `WorkerState` documents the results.
 
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
 use porthole_redact::hit::Tally;
 use wasm_bindgen::JsValue;
 
@@ -12,8 +14,6 @@ use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest};
-use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::{Made, Opened};
 use crate::teach::lesson::{Question, Step};

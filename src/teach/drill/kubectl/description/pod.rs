@@ -1,6 +1,7 @@
 //! The containers and volumes in the description of a pod or of a pod template.
 
-use crate::model::spec::Node;
+use porthole_model::spec::Node;
+
 use crate::teach::drill::kubectl::description::writer::{Writer, capitalised, fill, fill_first};
 
 const STATE: &str =

@@ -1,8 +1,8 @@
 //! Writes the lines of a description from templates, and aligns them as kubectl does.
 
 use porthole_base::time::Stamp;
+use porthole_model::spec::{Content, Node};
 
-use crate::model::spec::{Content, Node};
 use crate::teach::drill::answer::{Line, Lines};
 use crate::teach::drill::kubectl::tree::{joined, selector};
 

@@ -3,9 +3,9 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_model::spec::Node;
 use porthole_read::parse::outline::{Field, find};
 
-use crate::model::spec::Node;
 use crate::teach::drill::kubectl::rebuild::nodes::{
     Convert, below, boolean, copied, group, nonzero, number, put, series, string, text, time,
 };

@@ -2,9 +2,8 @@
 
 use porthole_base::span::Span;
 use porthole_base::time::Stamp;
+use porthole_model::spec::{Content, Node};
 use porthole_read::parse::outline::{Field, find};
-
-use crate::model::spec::{Content, Node};
 
 /// Converts a printed value to a node with the given key; `None` if the value is not of that type.
 pub(super) type Convert = fn(&str, &str, Span) -> Option<Node>;

@@ -2,11 +2,11 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_model::probe::ProbeTiming;
+use porthole_model::query::tolerations::Toleration;
+use porthole_model::spec::{Content, Node};
 use porthole_read::parse::outline::{Field, find};
 
-use crate::model::probe::ProbeTiming;
-use crate::model::query::tolerations::Toleration;
-use crate::model::spec::{Content, Node};
 use crate::teach::drill::kubectl::rebuild::nodes::{below, boolean, copied, entry, group, nonzero, number, put, series, string, time};
 
 /// The label of a list of containers, its key in `spec`, and its key in `status`.

@@ -3,17 +3,17 @@
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_catalogue::schema::{Site, Tag};
+use porthole_model::cluster::{Cluster, Other};
+use porthole_model::component::Role;
+use porthole_model::graph::{Reference, Relation};
+use porthole_model::identity::{backends, is_dns_service, whole_of};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::pods::on_lost_node;
+use porthole_model::query::services::is_external_name;
 
 use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
-use crate::model::cluster::{Cluster, Other};
-use crate::model::component::Role;
-use crate::model::graph::{Reference, Relation};
-use crate::model::identity::{backends, is_dns_service, whole_of};
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::query::pods::on_lost_node;
-use crate::model::query::services::is_external_name;
 use crate::report::Report;
 use crate::teach::lesson::case::Input;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};
