@@ -1,26 +1,16 @@
 //! Checks the YAML files below `src/`, and converts them to what the library embeds.
 
-use std::path::Path;
 use std::process::ExitCode;
 
 use porthole_codegen::code::Result;
-use porthole_codegen::files::{read, read_folder, read_tree, write};
-use porthole_codegen::{articles, flags, glossary, lesson, purposes, texts};
-
-#[path = "src/diagnose/cause.rs"]
-mod cause;
-#[path = "src/build/causes.rs"]
-mod causes;
+use porthole_codegen::files::{read, read_folder, write};
+use porthole_codegen::{articles, flags, glossary, lesson, purposes};
 
 fn main() -> ExitCode {
     porthole_codegen::exit_code(generate())
 }
 
 fn generate() -> Result<()> {
-    let mut files = read_tree(Path::new("src/diagnose"))?;
-    files.retain(|file| !file.path.starts_with("src/diagnose/causes"));
-    write("causes.bin", causes::compile(&read_folder("src/diagnose/causes")?, &files)?)?;
-    write("texts.rs", texts::modules("src/diagnose", &files)?)?;
     write("articles.rs", articles::articles(&read_folder("src/explain/articles")?)?)?;
     write("flags.rs", flags::tables(&read_folder("src/explain/flags/tables")?)?)?;
     write("fields.rs", flags::fields(&read("src/explain/flags/fields.yaml")?)?)?;

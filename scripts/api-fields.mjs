@@ -1,4 +1,4 @@
-// Writes src/diagnose/facts/api_fields.txt: the fields of the built-in kinds that people write, from Kubernetes' OpenAPI schema.
+// Writes crates/diagnose/src/facts/api_fields.txt: the fields of the built-in kinds that people write, from Kubernetes' OpenAPI schema.
 // Usage: node scripts/api-fields.mjs SCHEMA RELEASE
 // SCHEMA is a checkout of kubernetes/kubernetes, its api/openapi-spec/swagger.json, or the same definitions as a JSON Schema with $defs.
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { join } from 'node:path';
  * }} Schema
  */
 
-const TABLE = 'src/diagnose/facts/api_fields.txt';
+const TABLE = 'crates/diagnose/src/facts/api_fields.txt';
 const KINDS = `APIService ClusterRole ClusterRoleBinding ConfigMap CronJob CSIDriver CustomResourceDefinition DaemonSet Deployment Endpoints
   EndpointSlice HorizontalPodAutoscaler Ingress IngressClass Job LimitRange MutatingWebhookConfiguration Namespace NetworkPolicy
   PersistentVolume PersistentVolumeClaim Pod PodDisruptionBudget PriorityClass ReplicaSet ReplicationController ResourceQuota Role RoleBinding

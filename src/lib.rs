@@ -47,9 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod diagnose; // runs the rules and joins their findings into incidents
-
-#[doc(hidden)]
 pub mod report; // the result of one analysis
 
 #[doc(hidden)]
@@ -84,16 +81,6 @@ pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
 pub mod ui; // the page and its worker
 
 #[doc(inline)]
-pub use crate::diagnose::result::diagnosis::Diagnosis;
-#[doc(inline)]
-pub use crate::diagnose::result::finding::{Confidence, Evidence, Finding, Place, Proof, Severity, Step};
-#[doc(inline)]
-pub use crate::diagnose::result::headline::Headline;
-#[doc(inline)]
-pub use crate::diagnose::result::incident::{Effect, Incident};
-#[doc(inline)]
-pub use crate::diagnose::result::verdict::Verdict;
-#[doc(inline)]
 pub use crate::export::compose::compose;
 #[doc(inline)]
 pub use crate::export::json::json;
@@ -111,5 +98,15 @@ pub use porthole_base::i18n::{Lang, Phrase};
 pub use porthole_base::kind::Kind;
 #[doc(inline)]
 pub use porthole_base::span::Span;
+#[doc(inline)]
+pub use porthole_diagnose::result::diagnosis::Diagnosis;
+#[doc(inline)]
+pub use porthole_diagnose::result::finding::{Confidence, Evidence, Finding, Place, Proof, Severity, Step};
+#[doc(inline)]
+pub use porthole_diagnose::result::headline::Headline;
+#[doc(inline)]
+pub use porthole_diagnose::result::incident::{Effect, Incident};
+#[doc(inline)]
+pub use porthole_diagnose::result::verdict::Verdict;
 #[doc(inline)]
 pub use porthole_model::object_ref::ObjectRef;

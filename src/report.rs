@@ -4,14 +4,13 @@ pub mod excerpt;
 pub mod outputs;
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
 use porthole_read::parse::format::MatchCertainty;
 use porthole_read::parse::skim::MAX_MISSES;
 use porthole_read::parse::table::reading::NO_HEADER;
 use porthole_read::parse::unrecognised::{COMPLAINT, PROSE};
 use serde::{Deserialize, Serialize};
-
-use crate::diagnose::result::diagnosis::Diagnosis;
 
 /// The format of a yes-or-no answer from the user. A row count of 1 means yes.
 pub const ANSWER: &str = "answer";

@@ -30,12 +30,12 @@ mod volumes;
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_diagnose::command::fit_all;
+use porthole_diagnose::result::finding::Step;
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::command::fit_all;
-use crate::diagnose::result::finding::Step;
 pub use crate::whatif::drain::{DrainVerdict, drain_verdict};
 use crate::whatif::failure::Failure;
 use crate::whatif::known::Known;

@@ -6,8 +6,6 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use porthole::diagnose::result::dismissal::Dismissal;
-use porthole::diagnose::rules::RULES;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
 use porthole::session::Session;
@@ -15,6 +13,8 @@ use porthole::teach::drill::Drill;
 use porthole::ui::saved::session_file;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_catalogue::entries::{entries, entry};
+use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_diagnose::rules::RULES;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::parse::correction::Correction;
 use serde_json::{Map, Value, json};

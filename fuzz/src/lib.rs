@@ -2,9 +2,9 @@
 
 use std::io::Read;
 
-use porthole::diagnose::diagnose;
 use porthole::session::Session;
 use porthole_base::span::{SourceId, Span};
+use porthole_diagnose::diagnose;
 use porthole_model::build::Builder;
 use porthole_read::ingest::sources::Source;
 use porthole_read::ingest::window::Window;

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_diagnose::families::relatives::{not_found_in, unseen_dependencies, unseen_owner};
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
 use porthole_model::graph::Relation;
 use porthole_model::graph::operators::{is_reference, producer_kinds, step_kinds};
@@ -16,8 +18,6 @@ use serde_json::Value;
 use crate::collect::follow_up::is_within;
 use crate::collect::query::{Detail, Namespaces, Query, Subject};
 use crate::collect::resources::{Resource, is_name};
-use crate::diagnose::families::relatives::{not_found_in, unseen_dependencies, unseen_owner};
-use crate::diagnose::result::diagnosis::Diagnosis;
 
 const METADATA: [&str; 8] =
     ["name", "namespace", "uid", "generation", "creationTimestamp", "deletionTimestamp", "labels", "ownerReferences"];

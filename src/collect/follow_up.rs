@@ -6,12 +6,12 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_diagnose::command::Request;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::{Place, Step};
 
 use crate::collect::query::{Containers, Detail, Namespaces, Query, Run, Subject, Target};
 use crate::collect::resources::{Resource, is_name, without_group};
-use crate::diagnose::command::Request;
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::{Place, Step};
 
 /// The logs and descriptions that the incidents and unexplained errors suggest, most important first and without duplicates.
 /// `resources` are those that were listed.
@@ -102,9 +102,9 @@ fn described(kind: &str, resources: &[Resource]) -> Option<Resource> {
 #[cfg(test)]
 mod tests {
     use porthole_base::i18n::Phrase;
+    use porthole_diagnose::command::Command;
 
     use super::*;
-    use crate::diagnose::command::Command;
 
     fn queries(suggested: &str) -> String {
         let resources = Resource::wanted("certificates.cert-manager.io");

@@ -3,6 +3,9 @@
 use std::collections::BTreeSet;
 
 use porthole_base::order::SharedSort;
+use porthole_diagnose::read::standing::calls::add_callees;
+use porthole_diagnose::read::standing::requests::{outages, serving};
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::{Placement, Role};
 use porthole_model::failed_read::LOG_NOT_RETRIEVED;
@@ -13,9 +16,6 @@ use porthole_model::pod::{Container, Pod};
 
 use crate::collect::query::{Containers, Detail, Query, Run, Subject, Target};
 use crate::collect::resources::is_name;
-use crate::diagnose::read::standing::calls::add_callees;
-use crate::diagnose::read::standing::requests::{outages, serving};
-use crate::diagnose::result::diagnosis::Diagnosis;
 
 /// The most workloads whose logs are read without an incident that asks for them.
 pub const MAX_SAMPLED_WORKLOADS: usize = 60;

@@ -1,8 +1,7 @@
 //! The text of a collection: each output below its command, as in a terminal, so that it is read like any paste.
 
+use porthole_diagnose::command::shell_quote::quote_word;
 use porthole_read::parse::message::NOT_COLLECTED;
-
-use crate::diagnose::command::shell_quote::quote_word;
 
 /// The command line for these arguments of kubectl, quoted for a POSIX shell. It is only shown and recorded, never run.
 pub fn command_line<'a>(arguments: impl IntoIterator<Item = &'a str>) -> String {

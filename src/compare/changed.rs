@@ -6,6 +6,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::{Seen, Span};
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::change::{Change, node_changes, object_changes, pod_changes};
 use porthole_model::cluster::Other;
 use porthole_model::fields::is_name_of;
@@ -15,7 +16,6 @@ use porthole_model::pod::Pod;
 use crate::compare::comparison::{Difference, Field, ObjectChange, Trend};
 use crate::compare::side::AnyObject;
 use crate::compare::words;
-use crate::diagnose::result::finding::Evidence;
 
 /// Maximum number of lines quoted for each side.
 const MAX_LINES: usize = 3;

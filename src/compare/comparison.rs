@@ -3,11 +3,10 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::finding::{Evidence, Severity};
 use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
-
-use crate::diagnose::recovery::outcome::Outcome;
-use crate::diagnose::result::finding::{Evidence, Severity};
 
 /// The differences between two texts about one cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

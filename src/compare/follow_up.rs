@@ -4,17 +4,17 @@ use std::collections::BTreeMap;
 
 use porthole_base::phrase;
 use porthole_base::span::{SourceId, Span};
+use porthole_diagnose::command::read_back::is_read;
+use porthole_diagnose::recovery::follow_up::{
+    Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of,
+};
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::cluster::Cluster;
 use porthole_model::failed_read::FailedRead;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::command::read_back::is_read;
-use crate::diagnose::recovery::follow_up::{
-    Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of,
-};
-use crate::diagnose::recovery::outcome::Outcome;
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Evidence;
 use crate::report::outputs::Outputs;
 use crate::report::{ANSWER, Report, SourceReport};
 

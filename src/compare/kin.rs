@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
 
 use crate::compare::comparison::SameCluster;
-use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::report::Report;
 
 /// A cluster with its diagnosis.

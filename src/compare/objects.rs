@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Seen;
+use porthole_diagnose::result::finding::{Evidence, Severity};
 use porthole_model::change::Change;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::workload::replica_set;
@@ -14,7 +15,6 @@ use crate::compare::comparison::Chapter;
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
 use crate::compare::side::{AnyObject, FamilyKey, Side};
 use crate::compare::words;
-use crate::diagnose::result::finding::{Evidence, Severity};
 
 /// Objects of one family that only one text has.
 #[derive(Default)]

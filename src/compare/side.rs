@@ -6,6 +6,8 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::{SourceId, Span};
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::cluster::{Cluster, Other};
 use porthole_model::identity::WorkloadId;
 use porthole_model::node::Node;
@@ -15,8 +17,6 @@ use porthole_model::query::pods as queries;
 use porthole_model::scope::{Listing, Reach};
 
 use crate::compare::kin::Judged;
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Evidence;
 use crate::report::{BlockReport, SourceReport};
 
 /// Kind, namespace and name of an object.

@@ -5,16 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
+use porthole_diagnose::recovery::decision::decide_alone;
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::recovery::proof::NewerOutputs;
+use porthole_diagnose::result::finding::{Evidence, Finding};
+use porthole_diagnose::result::incident::Incident;
 
 use crate::compare::comparison::{Chapter, Point, Trend};
 use crate::compare::side::Side;
 use crate::compare::troubles::Troubles;
 use crate::compare::words;
-use crate::diagnose::recovery::decision::decide_alone;
-use crate::diagnose::recovery::outcome::Outcome;
-use crate::diagnose::recovery::proof::NewerOutputs;
-use crate::diagnose::result::finding::{Evidence, Finding};
-use crate::diagnose::result::incident::Incident;
 
 /// How many objects the headline of a resolved incident names.
 const MAX_HEADLINE_OBJECTS: usize = 3;

@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_diagnose::recovery::matcher::Matcher;
+use porthole_diagnose::result::finding::{Evidence, Finding, Severity};
 use porthole_model::object_ref::ObjectRef;
 
 use crate::compare::side::{AnyObject, Side};
 use crate::compare::words;
-use crate::diagnose::recovery::matcher::Matcher;
-use crate::diagnose::result::finding::{Evidence, Finding, Severity};
 use crate::report::BlockReport;
 
 pub(super) struct Troubles<'a> {

@@ -3,12 +3,12 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::change::Change;
 use porthole_model::object_ref::ObjectRef;
 
 use crate::compare::comparison::{ObjectChange, OnlyInOne};
 use crate::compare::side::AnyObject;
-use crate::diagnose::result::finding::Finding;
 
 /// How many fields are named in a line.
 const MAX_FIELDS: usize = 4;

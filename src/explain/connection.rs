@@ -2,10 +2,9 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::reach::{Hop, Outcome, reach};
 use porthole_model::cluster::Cluster;
 use serde::{Deserialize, Serialize};
-
-use crate::diagnose::reach::{Hop, Outcome, reach};
 
 /// Whether one workload can connect to another.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,10 +2,10 @@
 #![expect(clippy::ref_option_ref, reason = "serde passes `article` by reference")]
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::finding::{Evidence, Step};
 use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::finding::{Evidence, Step};
 use crate::explain::article::Article;
 use crate::explain::inspection::Inspection;
 

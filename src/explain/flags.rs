@@ -18,9 +18,9 @@ use porthole_base::i18n::Text;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Seen;
 use porthole_base::{phrase, text};
+use porthole_diagnose::facts::removals::flag_removed;
+use porthole_diagnose::result::finding::Evidence;
 
-use crate::diagnose::facts::removals::flag_removed;
-use crate::diagnose::result::finding::Evidence;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::{Flag, Opinion};

@@ -14,13 +14,13 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_diagnose::result::finding::{Finding, Severity, Step};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_status};
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::finding::{Finding, Severity, Step};
 use crate::report::Report;
 
 /// Related items under a title.

@@ -12,11 +12,11 @@ use porthole_base::order::SharedSort;
 use porthole_base::strings::contains_word;
 use porthole_base::{phrase, text};
 use porthole_catalogue::{Circumstances, find};
+use porthole_diagnose::render::entry::texts;
+use porthole_diagnose::rules::RULES;
 use porthole_model::graph::edit_distance;
 use porthole_model::records::records;
 
-use crate::diagnose::render::entry::texts;
-use crate::diagnose::rules::RULES;
 use crate::explain::article::Article;
 use crate::explain::articles::{ARTICLES, article, other_names, plain};
 use crate::explain::flags::every_flag;

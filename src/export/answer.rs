@@ -1,10 +1,10 @@
 //! The one answer for a diagnosis. The page, the terminal, Markdown, the summary and the text for an assistant print its parts.
 
-use crate::diagnose::recovery::PastIncident;
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::result::headline::Headline;
-use crate::diagnose::result::incident::Incident;
+use porthole_diagnose::recovery::PastIncident;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::headline::Headline;
+use porthole_diagnose::result::incident::Incident;
 
 /// What the headline is about.
 #[derive(Clone, Copy)]

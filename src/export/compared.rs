@@ -3,10 +3,10 @@
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::phrase;
 use porthole_base::text;
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::finding::Evidence;
 
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend};
-use crate::diagnose::recovery::outcome::Outcome;
-use crate::diagnose::result::finding::Evidence;
 use crate::export::clean::printable;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS};
 use crate::export::document::{Block, Command, Quotation};

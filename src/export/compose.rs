@@ -15,16 +15,16 @@ use std::rc::Rc;
 
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::phrase;
+use porthole_diagnose::result::diagnosis::{Diagnosis, Limit};
+use porthole_diagnose::result::dismissal::Dismissed;
+use porthole_diagnose::result::finding::{Evidence, Finding, Step};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::result::verdict::Verdict;
+use porthole_diagnose::views::chain_steps;
 use porthole_model::change::Change;
 use porthole_model::cluster::Cluster;
 use porthole_model::products;
 
-use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
-use crate::diagnose::result::dismissal::Dismissed;
-use crate::diagnose::result::finding::{Evidence, Finding, Step};
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::result::verdict::Verdict;
-use crate::diagnose::views::chain_steps;
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, command};

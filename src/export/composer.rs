@@ -5,10 +5,10 @@ use std::rc::Rc;
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::render::quote::shorten_quote;
+use porthole_diagnose::result::finding::{Finding, Place, Step};
+use porthole_diagnose::views::search::Search;
 
-use crate::diagnose::render::quote::shorten_quote;
-use crate::diagnose::result::finding::{Finding, Place, Step};
-use crate::diagnose::views::search::Search;
 use crate::export::clean::printable;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::document::{Block, Command, Quotation};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
+use porthole_diagnose::result::finding::Finding;
 
-use crate::diagnose::result::finding::Finding;
 use crate::export::line::{Line, Quote};
 
 /// One line and the lines that replace it.

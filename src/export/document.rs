@@ -1,6 +1,6 @@
 //! A format-independent report: a sequence of blocks in one language.
 
-use crate::diagnose::result::finding::Severity;
+use porthole_diagnose::result::finding::Severity;
 
 /// One block.
 #[derive(Clone, Debug, PartialEq, Eq)]

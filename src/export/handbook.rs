@@ -3,9 +3,9 @@
 use porthole_base::i18n::{Lang, Text};
 use porthole_base::order::SharedSort;
 use porthole_base::{phrase, text};
+use porthole_diagnose::definition::Rule;
+use porthole_diagnose::rules::RULES;
 
-use crate::diagnose::definition::Rule;
-use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{CHECK, SHOWN_BY, WITHOUT, entry, needs};
 use crate::explain::reference::topics;
 use crate::export::document::Block;

@@ -7,14 +7,14 @@ mod schema;
 
 use porthole_base::i18n::Lang;
 use porthole_base::span::Seen;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::{Evidence, Finding, Place, Step};
+use porthole_diagnose::result::verdict::Verdict;
+use porthole_diagnose::views::search::Search;
 use porthole_model::change::Change;
 use porthole_model::cluster::{Cluster, Inference};
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::{Evidence, Finding, Place, Step};
-use crate::diagnose::result::verdict::Verdict;
-use crate::diagnose::views::search::Search;
 use crate::export::counts::{NodeCounts, objects_by_kind, pods_by_status};
 use crate::export::diff::hunks;
 pub(crate) use crate::export::json::schema::Document;

@@ -2,8 +2,8 @@
 
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::finding::{Evidence, Place};
 
-use crate::diagnose::result::finding::{Evidence, Place};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::teach::lesson::{Question, Step};

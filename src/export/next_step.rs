@@ -9,14 +9,14 @@
 //! | All of these, and no cause | None |
 
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::diagnosis::{Diagnosis, Limit};
+use porthole_diagnose::result::finding::{Confidence, Finding, Step};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::result::marks::Leads;
+use porthole_diagnose::result::verdict::Verdict;
+use porthole_diagnose::views::glance;
+use porthole_diagnose::views::search::{Search, only_finds_name};
 
-use crate::diagnose::result::diagnosis::{Diagnosis, Limit};
-use crate::diagnose::result::finding::{Confidence, Finding, Step};
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::result::marks::Leads;
-use crate::diagnose::result::verdict::Verdict;
-use crate::diagnose::views::glance;
-use crate::diagnose::views::search::{Search, only_finds_name};
 use crate::export::answer::{Answer, Subject};
 use crate::report::outputs::Outputs;
 

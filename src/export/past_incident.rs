@@ -2,9 +2,8 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::text;
-
-use crate::diagnose::recovery::{PastIncident, State};
-use crate::diagnose::result::finding::{Evidence, Finding};
+use porthole_diagnose::recovery::{PastIncident, State};
+use porthole_diagnose::result::finding::{Evidence, Finding};
 
 pub struct Section<'a> {
     pub label: Text,

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
 use porthole_base::strings::MASK;
+use porthole_diagnose::render::essentials::{MAX_PROOF_BYTES, shorten_proof};
+use porthole_diagnose::render::quote::{shorten_quote, without_padding};
+use porthole_diagnose::result::edit::Edit;
+use porthole_diagnose::result::finding::{Evidence, Finding};
+use porthole_diagnose::result::marks::Gist;
 
-use crate::diagnose::render::essentials::{MAX_PROOF_BYTES, shorten_proof};
-use crate::diagnose::render::quote::{shorten_quote, without_padding};
-use crate::diagnose::result::edit::Edit;
-use crate::diagnose::result::finding::{Evidence, Finding};
-use crate::diagnose::result::marks::Gist;
 use crate::export::short::ShortAnswer;
 
 const MAX_PROOFS: usize = 2;

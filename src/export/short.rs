@@ -5,15 +5,15 @@ use std::borrow::Cow;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::{Evidence, Finding, Severity};
+use porthole_diagnose::result::fix::Fix;
+use porthole_diagnose::result::incident::{Effect, Incident};
+use porthole_diagnose::result::marks::Gist;
+use porthole_diagnose::views::chain_steps::effect_groups;
+use porthole_diagnose::views::glance;
 use porthole_model::identity::WorkloadId;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::{Evidence, Finding, Severity};
-use crate::diagnose::result::fix::Fix;
-use crate::diagnose::result::incident::{Effect, Incident};
-use crate::diagnose::result::marks::Gist;
-use crate::diagnose::views::chain_steps::effect_groups;
-use crate::diagnose::views::glance;
 use crate::export::next_step::{NextStep, is_bare_symptom};
 use crate::export::words;
 

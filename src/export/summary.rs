@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_diagnose::command::complete::CHANGES_MARK;
+use porthole_diagnose::recovery::PastIncident;
+use porthole_diagnose::result::finding::{Finding, Place, Step, node_in_words};
+use porthole_diagnose::views::search::Search;
+use porthole_diagnose::views::{alike, glance};
 
-use crate::diagnose::command::complete::CHANGES_MARK;
-use crate::diagnose::recovery::PastIncident;
-use crate::diagnose::result::finding::{Finding, Place, Step, node_in_words};
-use crate::diagnose::views::search::Search;
-use crate::diagnose::views::{alike, glance};
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::line::Quote;

@@ -1,9 +1,9 @@
 //! [`Block`]s → wrapped text for a terminal. Each piece has a tone, which the terminal program maps to a colour.
 
 use porthole_base::i18n::Lang;
+use porthole_diagnose::render::quote::without_padding;
+use porthole_diagnose::result::finding::Severity;
 
-use crate::diagnose::render::quote::without_padding;
-use crate::diagnose::result::finding::Severity;
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::words;
 use crate::export::wrap::{columns, fold, wrap};

@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::finding::Step;
 use serde_json::{Value, json};
 
-use crate::diagnose::result::finding::Step;
 use crate::export::composer::command;
 use crate::export::document::Block;
 use crate::whatif::failure::Failure;

@@ -2,9 +2,8 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
-
-use crate::diagnose::result::finding::{Confidence, Severity};
-pub use crate::diagnose::result::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
+use porthole_diagnose::result::finding::{Confidence, Severity};
+pub use porthole_diagnose::result::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
 
 /// The word for a severity.
 pub const fn severity(severity: Severity) -> Text {

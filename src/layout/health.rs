@@ -5,14 +5,14 @@ mod states;
 use std::sync::{Arc, OnceLock};
 
 use porthole_base::phrase;
+use porthole_diagnose::result::diagnosis::ByObject;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::topology::Presence;
 
-use crate::diagnose::result::diagnosis::ByObject;
-use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::states::{PodState, PodStates};
 use crate::layout::scene::{Caption, Health};
 use crate::report::Report;

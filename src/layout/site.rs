@@ -1,11 +1,11 @@
 //! Where in a cluster a finding happens. The diagnosis decides that, because it depends on the ids of rules and entries.
 
-pub(crate) use crate::diagnose::views::site::{Site, Whereabouts, of_object, stopped_kubelet};
+use porthole_diagnose::result::finding::Finding;
+pub(crate) use porthole_diagnose::views::site::{Site, Whereabouts, of_object, stopped_kubelet};
 
-use crate::diagnose::result::finding::Finding;
 use crate::report::Report;
 
 /// The part that fails or reports the error, and the part that it cannot reach or use; `None` if the text does not show it.
 pub(crate) fn whereabouts(report: &Report, finding: &Finding) -> Option<Whereabouts> {
-    crate::diagnose::views::site::whereabouts(&report.cluster, finding)
+    porthole_diagnose::views::site::whereabouts(&report.cluster, finding)
 }

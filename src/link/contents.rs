@@ -1,11 +1,11 @@
 //! Builds the payload that reproduces a report when it is opened.
 
+use porthole_diagnose::result::diagnosis::Limit;
 use porthole_model::remarks::unknown_context_remark;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_read::parse::message::NOT_COLLECTED;
 
-use crate::diagnose::result::diagnosis::Limit;
 use crate::link::draft::Draft;
 use crate::link::excerpt::{Choice, Extent, Filter, Visit, excerpt_of};
 use crate::link::notes::Notes;

@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_base::strings::truncate;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::incident::Incident;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 use porthole_redact::masks::Masks;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::incident::Incident;
 use crate::link::excerpt::{is_prompt, is_received};
 use crate::link::notes::note_line;
 use crate::link::outgoing::Outgoing;

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use porthole_base::strings::{MASK, WITHHELD};
+use porthole_diagnose::facts::api_fields::{Shape, every_field};
 use porthole_model::cluster::Cluster;
 use porthole_model::spec::Node;
 use porthole_redact::personal::private_values;
 
-use crate::diagnose::facts::api_fields::{Shape, every_field};
 use crate::report::Report;
 
 static TABLE: LazyLock<Table> = LazyLock::new(|| Table::parse(include_str!("facts.txt")));

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::application::is_system_namespace;
 use porthole_model::cluster::Cluster;
 use porthole_model::graph::Address;
@@ -14,7 +15,6 @@ use porthole_model::spec::Node;
 use porthole_read::parse::cell::is_name;
 use porthole_redact::aliases::{Aliases, HideOptions, Names};
 
-use crate::diagnose::result::finding::Finding;
 use crate::link::facts::field_type;
 use crate::link::quotes::Quote;
 use crate::link::redacted::commands::hosts_in;

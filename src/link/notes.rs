@@ -3,11 +3,11 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
+use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::mask_text;
 
-use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::excerpt::Moved;
 use crate::report::Report;
 

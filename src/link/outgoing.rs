@@ -10,12 +10,12 @@ use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::result::verdict::Verdict;
 use porthole_model::unjudged::UnjudgedKind;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_redact::aliases::Replacement;
 
-use crate::diagnose::result::verdict::Verdict;
 use crate::link::contents::draft_of;
 use crate::link::draft::Draft;
 use crate::link::excerpt::{Choice, Extent};

@@ -1,15 +1,15 @@
 //! What a reader learns from a report, as sentences without line numbers. Two reports with equal sentences give the same answer.
 
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::{Finding, Severity};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::result::verdict::Verdict;
+use porthole_diagnose::views::glance::{first_sign, next_steps};
+use porthole_diagnose::views::moments;
 use porthole_model::cluster::Cluster;
 use porthole_model::graph::State;
 use porthole_model::spec::Node;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::{Finding, Severity};
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::result::verdict::Verdict;
-use crate::diagnose::views::glance::{first_sign, next_steps};
-use crate::diagnose::views::moments;
 use crate::report::Report;
 use crate::report::outputs::Outputs;
 

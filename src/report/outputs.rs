@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::command_line::CommandLine;
+use porthole_diagnose::command::Request;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Step;
+use porthole_diagnose::views::glance::was_run_on_other_node;
 use porthole_read::parse::describe::reading::description_of;
 
-use crate::diagnose::command::Request;
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Step;
-use crate::diagnose::views::glance::was_run_on_other_node;
 use crate::report::{ANSWER, BlockReport, SourceReport};
 
 #[derive(Default)]

@@ -3,10 +3,10 @@
 //! The masks are applied to the input and not to the finished output, which wraps, shortens and escapes the text that it quotes.
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::masks::Masks;
 
-use crate::diagnose::result::dismissal::Dismissal;
 use crate::report::UNREAD_REST;
 use crate::session::Session;
 

@@ -2,13 +2,13 @@
 
 use porthole_base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
 use porthole_base::span::Span;
+use porthole_diagnose::render::essentials::MAX_PROOF_BYTES;
+use porthole_diagnose::render::quote::shorten_quote;
 use porthole_read::ingest::sources::Source;
 use porthole_read::parse::outline::of_mount;
 use porthole_redact::hit::Found;
 use porthole_redact::masked;
 
-use crate::diagnose::render::essentials::MAX_PROOF_BYTES;
-use crate::diagnose::render::quote::shorten_quote;
 use crate::session::Session;
 
 /// Longer lines are cut to the part around the span, because a whole JSON file can be one line.

@@ -5,6 +5,9 @@ use std::collections::BTreeSet;
 use porthole_base::span::{Seen, SourceId, Span};
 use porthole_catalogue::distinct_fault;
 use porthole_catalogue::level::Level;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Severity;
+use porthole_diagnose::result::verdict::Verdict;
 use porthole_model::cluster::Cluster;
 use porthole_model::statement::statements;
 use porthole_read::ingest::sources::lines_of;
@@ -12,9 +15,6 @@ use porthole_read::parse::formats::installer::is_failed_task;
 use porthole_read::parse::log::said::{message_of_line, truncate};
 use porthole_read::parse::log::shapes::line as log_line;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Severity;
-use crate::diagnose::result::verdict::Verdict;
 use crate::report::SourceReport;
 use crate::session::Session;
 

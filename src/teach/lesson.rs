@@ -6,11 +6,11 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::span::Span;
 use porthole_base::text;
+use porthole_diagnose::result::finding;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::finding;
-use crate::diagnose::result::finding::Evidence;
 use crate::explain::journey::Journey;
 use crate::whatif::Course;
 

@@ -1,8 +1,7 @@
 //! Inline SVG icons. They are decorative and hidden from screen readers.
 
+use porthole_diagnose::result::finding::Severity;
 use yew::prelude::*;
-
-use crate::diagnose::result::finding::Severity;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Glyph {

@@ -9,10 +9,10 @@ mod pods;
 mod simulation;
 mod timeline;
 
+use porthole_diagnose::command::fit_all;
+use porthole_diagnose::result::finding::Step;
 use porthole_model::cluster::Cluster;
 
-use crate::diagnose::command::fit_all;
-use crate::diagnose::result::finding::Step;
 use crate::whatif::Course;
 use crate::whatif::drain::plan::Plan;
 use crate::whatif::failure::{Failure, What};

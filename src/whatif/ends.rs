@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
+use porthole_diagnose::result::finding::Step;
 use porthole_model::query::pods::list_names;
 
-use crate::diagnose::command::command;
-use crate::diagnose::result::finding::Step;
 use crate::whatif::left::{End, Left, names};
 use crate::whatif::room::Why;
 use crate::whatif::situation::Situation;

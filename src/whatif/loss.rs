@@ -7,12 +7,12 @@ use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::component::Role;
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 
-use crate::diagnose::command::command;
 use crate::explain::words::span_of;
 use crate::whatif::control_plane::{address, why};
 use crate::whatif::controller::{Controller, controller};

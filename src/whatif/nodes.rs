@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::list_names;
 
-use crate::diagnose::command::command;
 use crate::whatif::controller::job_waits;
 use crate::whatif::ends::description;
 use crate::whatif::evictions::EvictionLimit;

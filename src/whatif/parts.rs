@@ -1,10 +1,10 @@
 //! Describes the failure of cluster DNS, or of the network agent on a node.
 
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::command::command;
 use crate::whatif::failure::What;
 use crate::whatif::situation::Situation;
 use crate::whatif::{Course, Fate, Moment, sources};

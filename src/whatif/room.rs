@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::pod::Pod;
 use porthole_model::query::node_choice::NodeChoice;
 use porthole_model::query::node_fit::untolerated;
 
-use crate::diagnose::command::command;
 use crate::whatif::Course;
 use crate::whatif::known::{Known, Spot};
 use crate::whatif::neighbours::Moved;

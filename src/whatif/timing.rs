@@ -1,12 +1,11 @@
 //! Kubernetes timings in seconds, adjusted for this cluster's version and flags.
 
 use porthole_base::time::parse_age;
+use porthole_diagnose::facts::releases::minor;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::pod::Pod;
 use porthole_model::query::tolerations::{Toleration, UNREACHABLE};
-
-use crate::diagnose::facts::releases::minor;
 
 /// How often the node controller checks nodes. Source: `--node-monitor-period`.
 const MONITOR_PERIOD: u32 = 5;

@@ -6,6 +6,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::phrase;
+use porthole_diagnose::families::hanging::of_stateful_set;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::graph::{Reference, Relation};
@@ -14,7 +15,6 @@ use porthole_model::pod::Pod;
 use porthole_model::query::replicas::Serving;
 use porthole_model::query::workload::workload_name;
 
-use crate::diagnose::families::hanging::of_stateful_set;
 use crate::whatif::left::abbreviated;
 
 /// Ingress products that only configure a proxy or a load balancer elsewhere. Requests do not pass through their pods.

@@ -1,22 +1,22 @@
 //! Rules for the code that decides a diagnosis.
 
-use porthole::diagnose::rules::RULES;
 use porthole_catalogue::entries::entry;
+use porthole_diagnose::rules::RULES;
 
 use super::{first_word, report, words};
 use crate::support::prose::is_han;
 use crate::support::source::{Source, sources};
 
-/// The code that must not depend on wording, as path prefixes. `src/diagnose/render` is exempt.
-const LOGIC: [&str; 5] = ["src/diagnose/", "crates/model/src/query/", "src/report.rs", "src/compare/follow_up.rs", "src/link"];
+/// The code that must not depend on wording, as path prefixes. `crates/diagnose/src/render` is exempt.
+const LOGIC: [&str; 5] = ["crates/diagnose/src/", "crates/model/src/query/", "src/report.rs", "src/compare/follow_up.rs", "src/link"];
 
 /// Code that two rules share belongs in `model` or in `diagnose::families`.
 #[test]
 fn a_rule_imports_no_rule() {
     let mut violations = Vec::new();
-    for source in sources("src/diagnose") {
+    for source in sources("crates/diagnose/src") {
         let code = source.product_code();
-        let inside = source.path.strip_prefix("src/diagnose/rules/");
+        let inside = source.path.strip_prefix("crates/diagnose/src/rules/");
         let rule = inside.is_some();
         // In the folder of a large rule, `super` is that rule.
         let up = "super::".repeat(inside.map_or(1, |path| path.split('/').count()));
@@ -25,7 +25,7 @@ fn a_rule_imports_no_rule() {
             violations.push(format!("{}:{}: only the list of rules may import a rule", source.path, source.line(at)));
         }
     }
-    violations.retain(|it| !it.starts_with("src/diagnose/rules.rs"));
+    violations.retain(|it| !it.starts_with("crates/diagnose/src/rules.rs"));
     report("rules are independent of each other", violations);
 }
 
@@ -33,9 +33,10 @@ fn a_rule_imports_no_rule() {
 const ENGINE: [&str; 11] = ["rules", "families", "read", "collect", "merge", "join", "gate", "rank", "judge", "advise", "candidate"];
 
 fn engine() -> Vec<Source> {
-    let is_engine =
-        |it: &Source| ENGINE.iter().any(|name| [".rs", "/"].iter().any(|end| it.path.starts_with(&format!("src/diagnose/{name}{end}"))));
-    let files: Vec<Source> = sources("src/diagnose").into_iter().filter(is_engine).collect();
+    let is_engine = |it: &Source| {
+        ENGINE.iter().any(|name| [".rs", "/"].iter().any(|end| it.path.starts_with(&format!("crates/diagnose/src/{name}{end}"))))
+    };
+    let files: Vec<Source> = sources("crates/diagnose/src").into_iter().filter(is_engine).collect();
     assert!(files.len() > 250, "only {} files", files.len());
     files
 }
@@ -56,7 +57,10 @@ fn no_stage_before_render_handles_a_phrase_or_a_finding() {
 fn joining_and_ranking_name_no_rule() {
     let is_id = |text: &str| RULES.iter().any(|rule| rule.id == text) || !text.is_empty() && entry(text).is_some();
     let mut violations = Vec::new();
-    for source in engine().iter().filter(|file| ["src/diagnose/join", "src/diagnose/rank"].iter().any(|path| file.path.starts_with(path))) {
+    for source in engine()
+        .iter()
+        .filter(|file| ["crates/diagnose/src/join", "crates/diagnose/src/rank"].iter().any(|path| file.path.starts_with(path)))
+    {
         let ids = source.literals.iter().filter(|(_, text)| is_id(text));
         violations.extend(ids.map(|(at, id)| format!("{}:{}: `{id}`", source.path, source.line(*at))));
     }
@@ -67,7 +71,7 @@ fn joining_and_ranking_name_no_rule() {
 fn rules() -> Vec<Source> {
     engine()
         .into_iter()
-        .filter(|it| ["src/diagnose/rules/", "src/diagnose/families/"].iter().any(|path| it.path.starts_with(path)))
+        .filter(|it| ["crates/diagnose/src/rules/", "crates/diagnose/src/families/"].iter().any(|path| it.path.starts_with(path)))
         .collect()
 }
 
@@ -147,7 +151,7 @@ fn no_logic_reads_rendered_text() {
     for prefix in LOGIC {
         assert!(all.iter().any(|file| file.path.starts_with(prefix)), "{prefix} has moved");
     }
-    let is_logic = |path: &str| LOGIC.iter().any(|prefix| path.starts_with(prefix)) && !path.starts_with("src/diagnose/render");
+    let is_logic = |path: &str| LOGIC.iter().any(|prefix| path.starts_with(prefix)) && !path.starts_with("crates/diagnose/src/render");
     let mut violations = Vec::new();
     for source in all.iter().filter(|it| is_logic(&it.path)) {
         let places = reads_of_rendered_text(source.product_code());

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use porthole::diagnose::result::diagnosis::Diagnosis;
-use porthole::diagnose::result::finding::Step;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Step;
 
 use crate::support::fixture::Case;
 use crate::support::read;

@@ -265,7 +265,7 @@ fn a_route_to_a_missing_port_is_a_fault_in_a_dump() {
 }
 
 /// A dump of one ready pod with this log. The newest time in its objects is 07:00.
-fn with_log(edits: &[(&str, Value)], log: &str) -> porthole::diagnose::result::diagnosis::Diagnosis {
+fn with_log(edits: &[(&str, Value)], log: &str) -> porthole_diagnose::result::diagnosis::Diagnosis {
     let objects = with_idle_service("cluster-info dump -n quay", &[edits, &[("/Service", json!([]))]].concat());
     let marker = |word: &str| format!("==== {word} logs for container crane of pod quay/crane ====\n");
     crate::support::read(format!("{objects}{}{log}{}", marker("START"), marker("END"))).diagnosis

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use porthole::diagnose::rules::RULES;
 use porthole_catalogue::entries::{entries, entry};
 use porthole_catalogue::entry::{Command, Entry, EntryText, Harm, slots};
 use porthole_catalogue::{Circumstances, find, slot_names};
+use porthole_diagnose::rules::RULES;
 
 use crate::support::catalogue::{definitions, parse};
 
@@ -188,7 +188,7 @@ fn ids_are_unique_kebab_case_and_resolvable() {
         .iter()
         .filter(|it| !kebab(if it.id.is_empty() { it.sign } else { it.id }))
         .map(|it| format!("{}: not in kebab-case", it.id));
-    let listed_as_rules = std::fs::read_to_string("src/diagnose/rules/of_entries.rs").unwrap();
+    let listed_as_rules = std::fs::read_to_string("crates/diagnose/src/rules/of_entries.rs").unwrap();
     let rules = entries()
         .iter()
         .filter(|it| is_rule(it.id) && !listed_as_rules.contains(&format!("id: {:?}", it.id)))

@@ -1,6 +1,6 @@
 //! A change needs its own proof, names its cluster, and goes to whoever controls the object.
 
-use porthole::diagnose::result::finding::Finding;
+use porthole_diagnose::result::finding::Finding;
 use serde_json::{Value, json};
 
 use crate::support::read;

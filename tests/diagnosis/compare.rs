@@ -5,8 +5,6 @@ use std::path::Path;
 
 use porthole::compare::compare;
 use porthole::compare::comparison::{Comparison, KnownBy, ObjectChange, Trend};
-use porthole::diagnose::result::dismissal::Dismissal;
-use porthole::diagnose::result::finding::Evidence;
 use porthole::export::compared::compose_comparison;
 use porthole::export::line::Line;
 use porthole::export::text::text;
@@ -19,6 +17,8 @@ use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
+use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_diagnose::result::finding::Evidence;
 use proptest::prelude::*;
 
 use crate::support::fixture::Cases;

@@ -1,6 +1,6 @@
 //! How findings are linked into incidents: small inputs and their expected chains, cause first.
 
-use porthole::diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::diagnosis::Diagnosis;
 
 use crate::support::fixture::Case;
 use crate::support::read;
@@ -13,7 +13,7 @@ fn diagnosis(text: &str) -> Diagnosis {
 fn chains(text: &str) -> Vec<String> {
     let diagnosis = diagnosis(text);
     let name = |at: usize| format!("{} {}", diagnosis.findings[at].rule, diagnosis.findings[at].subject.name);
-    let chain = |it: &porthole::diagnose::result::incident::Incident| {
+    let chain = |it: &porthole_diagnose::result::incident::Incident| {
         let effects =
             it.effects.iter().map(|effect| format!(" > {} (from {})", name(effect.finding), diagnosis.findings[effect.cause].rule));
         std::iter::once(name(it.root)).chain(effects).collect::<String>()

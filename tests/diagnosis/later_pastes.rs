@@ -1,9 +1,9 @@
 //! Later pastes confirm, explain or refute earlier findings. Dismissing a finding does not hide its effects.
 
-use porthole::diagnose::recovery::outcome::Outcome;
-use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::dismissal::Dismissal;
 
 const ETCD_MISSING: &str = "$ kubectl get nodes\n\
     NAME   STATUS   ROLES           AGE   VERSION\n\
@@ -257,6 +257,6 @@ LAST SEEN   TYPE      REASON        OBJECT       MESSAGE                        
     let mut session = porthole::Session::default();
     session.add("paste", text.as_bytes().to_vec());
     let report = session.analyze();
-    let since = porthole::diagnose::views::glance::first_sign(&report.cluster, &report.diagnosis, &report.diagnosis.incidents[0]);
+    let since = porthole_diagnose::views::glance::first_sign(&report.cluster, &report.diagnosis, &report.diagnosis.incidents[0]);
     assert_eq!(since.unwrap().en, "at least 5m before this output");
 }

@@ -2,9 +2,9 @@
 
 use std::io::Read;
 
-use porthole::diagnose::result::diagnosis::Diagnosis;
-use porthole::diagnose::result::finding::Finding;
 use porthole::session::Session;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Finding;
 
 fn recording(name: &str) -> String {
     let mut text = String::new();

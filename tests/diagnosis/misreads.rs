@@ -1,6 +1,6 @@
 //! Small differences in the form of an output, which must not change what it says.
 
-use porthole::diagnose::result::verdict::Verdict;
+use porthole_diagnose::result::verdict::Verdict;
 
 use crate::support::read;
 

@@ -1,9 +1,5 @@
 //! Following the suggested commands: their output either settles the incident or widens the search.
 
-use porthole::diagnose::recovery::outcome::Outcome;
-use porthole::diagnose::result::diagnosis::Diagnosis;
-use porthole::diagnose::result::finding::Confidence;
-use porthole::diagnose::views::glance::next_steps;
 use porthole::export::compose::compose;
 use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
@@ -13,6 +9,10 @@ use porthole::report::outputs::Outputs;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Confidence;
+use porthole_diagnose::views::glance::next_steps;
 
 use crate::support::session;
 

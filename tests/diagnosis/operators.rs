@@ -1,7 +1,7 @@
 //! Custom resources: their own status, and the chains between them.
 
-use porthole::diagnose::result::verdict::Verdict;
-use porthole::diagnose::result::verdict::Verdict::{Fault, Healthy, NothingJudged};
+use porthole_diagnose::result::verdict::Verdict;
+use porthole_diagnose::result::verdict::Verdict::{Fault, Healthy, NothingJudged};
 
 use crate::support::fixture::Cases;
 use crate::support::read;

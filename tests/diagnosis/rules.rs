@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use porthole::diagnose::result::finding::{Finding, Severity};
-use porthole::diagnose::rules::RULES;
 use porthole::session::Session;
 use porthole_catalogue::entries::entry;
+use porthole_diagnose::result::finding::{Finding, Severity};
+use porthole_diagnose::rules::RULES;
 
 use crate::support::fixture::{fixture, is_recording, record, verdict};
 use crate::support::parallel;
@@ -78,7 +78,7 @@ fn every_folder_is_a_rule_or_an_entry_and_every_file_a_case() {
             let name = file.to_string_lossy().into_owned();
             assert!(name.starts_with("fires-") || name.starts_with("silent-"), "{id}/{name} is no case");
         }
-        let source = format!("src/diagnose/rules/{}.rs", id.replace('-', "_"));
+        let source = format!("crates/diagnose/src/rules/{}.rs", id.replace('-', "_"));
         assert!(meaning || Path::new(&source).exists(), "{id} lives in {source}");
     }
 }

@@ -1,7 +1,6 @@
 //! What the application map shows, and how it is laid out. `map_rules.rs` has the rules that hold for every input.
 
 use porthole::Lang;
-use porthole::diagnose::result::diagnosis::Diagnosis;
 use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::export::picture::poster::Poster;
@@ -11,6 +10,7 @@ use porthole::layout::scene::face::Symbol;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::report::Report;
 use porthole::teach::examples::PREVIEW;
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::part::PartId;
 
 use super::drawn::invariants::check_diagram;

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use porthole::diagnose::result::finding::{Finding, Severity};
 use porthole::export::picture::chain::{Step, places};
 use porthole::export::picture::fates::Fates;
 use porthole::export::picture::simulated::simulated;
@@ -15,6 +14,7 @@ use porthole::whatif::failure::{Failure, What};
 use porthole::whatif::{Fate, course};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::calls::references;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;

@@ -3,11 +3,11 @@
 use std::io::Read;
 use std::path::Path;
 
-use porthole::diagnose::views::moments::of_open;
 use porthole::layout::timeline::strip::times;
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::views::moments::of_open;
 
 use crate::support::fixture::Cases;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use porthole::diagnose::result::verdict::Verdict;
 use porthole::session::Session;
+use porthole_diagnose::result::verdict::Verdict;
 
 /// Objects by resource, as the blocks count them.
 fn read(name: &str, bytes: Vec<u8>) -> BTreeMap<String, u32> {

@@ -1,9 +1,9 @@
 //! What the worker takes a further input for.
 
-use porthole::diagnose::recovery::outcome::Outcome;
 use porthole::ui::worker::further_input::{Examined, Screen};
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
+use porthole_diagnose::recovery::outcome::Outcome;
 
 use crate::support::share::worker;
 

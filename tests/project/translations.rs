@@ -95,7 +95,7 @@ fn all_pairs() -> Vec<Pair> {
     let found: Vec<_> = sources("src").iter().flat_map(pairs).collect();
     let wrong: Vec<&String> = found.iter().filter_map(|it| it.as_ref().err()).collect();
     assert!(wrong.is_empty(), "calls that cannot be read:\n{wrong:#?}");
-    let in_yaml = ["src/diagnose", "src/explain", "src/teach"].into_iter().flat_map(|folder| yaml_pairs(Path::new(folder)));
+    let in_yaml = ["crates/diagnose/src", "src/explain", "src/teach"].into_iter().flat_map(|folder| yaml_pairs(Path::new(folder)));
     found.into_iter().flatten().chain(in_yaml).collect()
 }
 

@@ -7,9 +7,9 @@ import { ALL_TARGETS, targetsFor } from '../../scripts/check/targets.mjs';
 const UNIT_TEST = '#[cfg(test)]\nmod tests {}';
 /** The changed path, its text, and the targets. */
 const CASES = [
-  ['src/diagnose/rules/crashloop.rs', '', 'rust-format library-lints diagnosis-tests'],
-  ['src/diagnose/rules/crashloop.yaml', '', 'library-lints diagnosis-tests'],
-  ['src/diagnose/rank.rs', UNIT_TEST, 'rust-format native-lints unit-tests diagnosis-tests'],
+  ['crates/diagnose/src/rules/crashloop.rs', '', 'rust-format library-lints diagnosis-tests'],
+  ['crates/diagnose/src/rules/crashloop.yaml', '', 'library-lints diagnosis-tests'],
+  ['crates/diagnose/src/rank.rs', UNIT_TEST, 'rust-format native-lints unit-tests diagnosis-tests'],
   ['src/session.rs', '#[cfg(feature = "web")]', 'rust-format library-lints page-lints quick-tests'],
   ['src/ui/app.rs', '', 'rust-format library-lints page-lints quick-tests'],
   ['src/bin/porthole/mcp.rs', '', 'rust-format library-lints quick-tests program-tests'],

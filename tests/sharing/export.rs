@@ -1,9 +1,5 @@
 //! Exports of hand-built reports: hostile names stay plain text, and unknown values are null.
 
-use porthole::diagnose::result::diagnosis::{Diagnosis, Gap};
-use porthole::diagnose::result::dismissal::{Dismissal, Dismissed};
-use porthole::diagnose::result::finding::{Confidence, Finding, Place, Proof, Severity, Step};
-use porthole::diagnose::result::incident::{Effect, Incident};
 use porthole::export::compose::compose;
 use porthole::export::json::json;
 use porthole::export::line::Line;
@@ -14,6 +10,10 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::{Seen, Span};
+use porthole_diagnose::result::diagnosis::{Diagnosis, Gap};
+use porthole_diagnose::result::dismissal::{Dismissal, Dismissed};
+use porthole_diagnose::result::finding::{Confidence, Finding, Place, Proof, Severity, Step};
+use porthole_diagnose::result::incident::{Effect, Incident};
 use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;

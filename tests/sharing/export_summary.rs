@@ -1,9 +1,9 @@
 //! The summary for an incident channel: its lines, the impact, and which findings count as causes.
 
-use porthole::diagnose::views::glance::{impact, next_steps};
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
+use porthole_diagnose::views::glance::{impact, next_steps};
 use porthole_redact::aliases::HideOptions;
 
 use crate::support::share::{self, worker};

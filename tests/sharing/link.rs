@@ -2,8 +2,6 @@
 
 use std::sync::Mutex;
 
-use porthole::diagnose::result::dismissal::Dismissal;
-use porthole::diagnose::result::finding::Finding;
 use porthole::link::COMFORTABLE;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
@@ -11,6 +9,8 @@ use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
 use porthole::report::Report;
 use porthole::session::Session;
+use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::aliases::HideOptions;

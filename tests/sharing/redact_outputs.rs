@@ -2,7 +2,6 @@
 
 use std::path::Path;
 
-use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::export::captions::caption_text;
 use porthole::export::compose::compose;
 use porthole::export::drawio::drawio;
@@ -24,6 +23,7 @@ use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextFor
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact as redact;
 use porthole_redact::aliases::HideOptions;

@@ -3,7 +3,7 @@
 //! The objects of each case in `reach/cases.txt` are added to `cluster.yaml`. An expectation `FROM TO OUTCOME [STAGE]` gives the
 //! answer and the first hop with that outcome.
 
-use porthole::diagnose::reach::{Outcome, reach};
+use porthole_diagnose::reach::{Outcome, reach};
 
 use crate::support::fixture::Cases;
 use crate::support::read;

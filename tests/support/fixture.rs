@@ -12,8 +12,8 @@
 
 use std::path::Path;
 
-use porthole::diagnose::result::finding::{Finding, Severity};
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::finding::{Finding, Severity};
 
 const CASE_PREFIX: &str = "### ";
 const EXPECTATION_PREFIX: &str = "#= ";

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
-use porthole::diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::diagnosis::Diagnosis;
 
 use super::fixture::Case;
 

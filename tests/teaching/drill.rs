@@ -4,7 +4,6 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use porthole::diagnose::rules::RULES;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
 use porthole::teach::drill::Drill;
@@ -14,6 +13,7 @@ use porthole::teach::drill::kubectl::Kubectl;
 use porthole::teach::drill::make::{make, shared_drill};
 use porthole::teach::drill::player::Player;
 use porthole::teach::drill::sheet::Sheet;
+use porthole_diagnose::rules::RULES;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 

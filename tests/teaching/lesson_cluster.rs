@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::support::{blocks, line, seed, session, story};
 use porthole::report::Report;
+
+use crate::support::{blocks, line, seed, session, story};
 
 /// The findings with their evidence lines, and the incidents. None of this may depend on the order of the inputs.
 fn facts(inputs: &[(String, Vec<u8>)]) -> Vec<String> {
     let mut session = session(inputs);
     let report = session.analyze();
-    let proof = |it: &porthole::diagnose::result::finding::Finding| {
+    let proof = |it: &porthole_diagnose::result::finding::Finding| {
         let lines: BTreeSet<String> = it.evidence.iter().map(|it| session.line_text(it.span).2).collect();
         format!("{} {lines:?}", line(it))
     };

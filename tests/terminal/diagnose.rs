@@ -275,6 +275,6 @@ fn the_lesson_as_markdown() {
 #[test]
 fn the_healthy_cluster_as_text() {
     let printed = out(&diagnose(&["--lang", "zh"], &["src/teach/examples/healthy".to_owned()]));
-    let rules = porthole::diagnose::rules::RULES.len().to_string();
+    let rules = porthole_diagnose::rules::RULES.len().to_string();
     insta::assert_snapshot!("healthy-zh", printed.replace(&format!("已用 {rules} 条"), "已用 N 条"));
 }

@@ -150,8 +150,8 @@ fn unknown_option(name: &str, own: &[Flag]) -> Phrase {
 
 #[cfg(test)]
 mod tests {
-    use porthole::diagnose::result::finding::Severity;
     use porthole_base::i18n::Lang;
+    use porthole_diagnose::result::finding::Severity;
 
     use super::*;
     use crate::options::Format;

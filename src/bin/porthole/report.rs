@@ -2,8 +2,6 @@
 
 use std::borrow::Cow;
 
-use porthole::diagnose::result::finding::Severity;
-use porthole::diagnose::rules::RULES;
 use porthole::export::clean::printable;
 use porthole::export::compose::assistant::{Source, assistant_text, size_with_paste};
 use porthole::export::compose::compose;
@@ -26,6 +24,8 @@ use porthole::session::unread::has_only_unrendered;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_catalogue::entries::entry;
+use porthole_diagnose::result::finding::Severity;
+use porthole_diagnose::rules::RULES;
 
 use crate::analysis::analyze_masked;
 use crate::namespaces::{choose_namespace, namespaces};

@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::cluster::{Cluster, Other};
 
-use crate::diagnose::result::finding::Evidence;
 use crate::explain::explanation::FlagNote;
 use crate::explain::flags::command::{Command, Given};
 use crate::explain::flags::{find, in_file, noted, risks_first};

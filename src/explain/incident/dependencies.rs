@@ -3,13 +3,13 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::command::{command, namespace_flag};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::pod_reason;
 use porthole_model::query::workload::workload_name;
 
-use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::incident::stage::Stage;
 use crate::explain::incident::{Form, Group, Item, State};
 

@@ -7,6 +7,9 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
+use porthole_diagnose::command::command;
+use porthole_diagnose::families::hanging::of_stateful_set;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Placement;
 use porthole_model::node::Node;
@@ -15,9 +18,6 @@ use porthole_model::pod::Pod;
 use porthole_model::query::pods::pod_status;
 use porthole_model::query::workload::{replica_set, workload_name};
 
-use crate::diagnose::command::command;
-use crate::diagnose::families::hanging::of_stateful_set;
-use crate::diagnose::result::finding::Finding;
 use crate::explain::incident::{Form, Group, Item, State};
 use crate::explain::words::ago;
 

@@ -3,10 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::result::finding::{Finding, Severity};
 use crate::explain::incident::{Form, Group, Item, State};
 
 /// Maximum number of items shown.

@@ -1,9 +1,8 @@
 //! The stages of a pod's startup.
 
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::marks::StartStep;
 use porthole_model::object_ref::ObjectRef;
-
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::result::marks::StartStep;
 
 /// Ordered as the stages happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -13,14 +13,14 @@ use porthole_base::pod_status::PodState;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_catalogue::probe::Probe;
+use porthole_diagnose::read::standing::is_old;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::{Container, Pod};
 use porthole_model::query::pods::pod_status;
 use porthole_model::statement::{Carrier, Statement, statements_about};
 
-use crate::diagnose::read::standing::is_old;
-use crate::diagnose::result::finding::Finding;
 use crate::explain::incident::stage::{Stage, failed_stage};
 use crate::explain::incident::{Form, Group, Item, State, dependencies};
 use crate::explain::words::ago;

@@ -5,6 +5,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::phrase;
+use porthole_diagnose::command::{command, namespace_flag};
+use porthole_diagnose::families::kubectl_errors;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::cluster::{Cluster, MessageClass, Other};
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
@@ -13,9 +16,6 @@ use porthole_model::query::replicas::{pods_behind, shown_selector};
 use porthole_model::query::storage::{claims_of, event_driver, pending_event, storage_class, volume_status as phase};
 use porthole_model::topology::Presence;
 
-use crate::diagnose::command::{command, namespace_flag};
-use crate::diagnose::families::kubectl_errors;
-use crate::diagnose::result::finding::Finding;
 use crate::explain::incident::{Form, Group, Item, State};
 
 /// The chain for a finding, if its subject has one.

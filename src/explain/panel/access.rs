@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::cluster::{Cluster, Endpoint};
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
@@ -9,7 +10,6 @@ use porthole_model::pod::Pod;
 use porthole_model::query::pods::{pod_line, pods_of};
 use porthole_model::scope::Reach;
 
-use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;
 

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_diagnose::command::command;
 use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::pod::Pod;
 use porthole_model::query::workload::workload_name;
 
-use crate::diagnose::command::command;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list, namespace_link, node_link, pod_list};

@@ -4,6 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::command::command;
 use porthole_model::cluster::{Cluster, Inference};
 use porthole_model::component::Role;
 use porthole_model::hosting::hosting;
@@ -13,7 +14,6 @@ use porthole_model::products;
 use porthole_model::query::pods::{pod_line, pod_status};
 use porthole_model::topology::{ControlPlaneNode, Presence};
 
-use crate::diagnose::command::command;
 use crate::explain::articles::article_for;
 use crate::explain::flags::config::explain_config;
 use crate::explain::panel::draft::Draft;

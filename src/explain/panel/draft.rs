@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_diagnose::command::fit_all;
+use porthole_diagnose::result::finding::{Evidence, Finding, Severity, Step};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::diagnose::command::fit_all;
-use crate::diagnose::result::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_about};
 use crate::explain::explanation::{Explanation, FlagNote};
 use crate::explain::inspection::{FactSection, Inspection, Tone};

@@ -3,6 +3,8 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_diagnose::command::command;
+use porthole_diagnose::families::pod_placement::place_pods;
 use porthole_model::cluster::Cluster;
 use porthole_model::identity::{UNKNOWN_KIND, whole_of};
 use porthole_model::node::Node;
@@ -11,8 +13,6 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::list_names;
 
-use crate::diagnose::command::command;
-use crate::diagnose::families::pod_placement::place_pods;
 use crate::explain::articles::article_for;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;

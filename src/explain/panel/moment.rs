@@ -5,10 +5,10 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::time::Stamp;
+use porthole_diagnose::command::{command, namespace_flag};
 use porthole_model::moment::{Moment, MomentKind, moments_of, newest_time};
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{sentences, unknown};

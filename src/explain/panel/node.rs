@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::node::Node;
@@ -11,7 +12,6 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::pods::pod_status;
 use porthole_model::topology::{ControlPlaneNode, Presence};
 
-use crate::diagnose::command::command;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
 use crate::explain::panel::draft::Draft;

@@ -3,11 +3,11 @@
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::command::{command, namespace_flag};
 use porthole_model::cluster::Other;
 use porthole_model::identity::UNKNOWN_KIND;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::flags::config;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::absent::absent;

@@ -4,6 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
+use porthole_diagnose::command::{command, namespace_flag};
 use porthole_model::component::{Certainty, Placement, Role};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::{Container, Pod};
@@ -11,7 +12,6 @@ use porthole_model::products;
 use porthole_model::query::pods::{member_of, pod_line, pod_reason, pod_status, pods_of};
 use porthole_model::topology::Presence;
 
-use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::articles::named;
 use crate::explain::flags;
 use crate::explain::glossary::{TermKind, term_meaning};

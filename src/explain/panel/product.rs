@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::thousands;
 use porthole_base::phrase;
+use porthole_diagnose::command::{command, namespace_flag};
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Placement;
 use porthole_model::pod::Pod;
@@ -9,7 +10,6 @@ use porthole_model::products;
 use porthole_model::query::pods::pod_line;
 use porthole_model::records::{naming_record, record, record_of_pod};
 
-use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{pod, sentences, unknown};
 use crate::explain::words::role;

@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::pods::pod_line;
 use porthole_model::topology::{EtcdLayout, Presence, Quorum};
 
-use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::sentences;
 

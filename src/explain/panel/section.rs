@@ -2,11 +2,11 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::component::Placement;
 use porthole_model::part::Section;
 use porthole_model::pod::Pod;
 
-use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{node, sentences};
 use crate::explain::words;

@@ -3,11 +3,11 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_diagnose::definition::Rule;
+use porthole_diagnose::render::entry::texts;
+use porthole_diagnose::rules::RULES;
 use porthole_model::records::{Record, custom_kinds, record_named, records};
 
-use crate::diagnose::definition::Rule;
-use crate::diagnose::render::entry::texts;
-use crate::diagnose::rules::RULES;
 use crate::explain::article::Article;
 use crate::explain::articles::{article_about, named, plain};
 use crate::explain::components::facts;

@@ -4,11 +4,11 @@ use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::views::chain_steps;
+use porthole_diagnose::views::glance::is_proved;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::views::chain_steps;
-use crate::diagnose::views::glance::is_proved;
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
 use crate::export::composer::Composer;

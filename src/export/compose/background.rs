@@ -2,8 +2,8 @@
 
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::diagnosis::Resolved;
 
-use crate::diagnose::result::diagnosis::Resolved;
 use crate::export::compose::MAX_LISTED;
 use crate::export::composer::Composer;
 use crate::export::document::Block;

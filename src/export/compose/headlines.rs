@@ -2,8 +2,8 @@
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::Severity;
 
-use crate::diagnose::result::finding::Severity;
 use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::MAX_PROSE_CHARS;

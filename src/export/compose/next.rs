@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use porthole_base::phrase;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::verdict::Verdict;
+use porthole_diagnose::views::search::Search;
 use porthole_model::cluster::Cluster;
 use porthole_model::query::pods::list_names;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::verdict::Verdict;
-use crate::diagnose::views::search::Search;
 use crate::export::composer::Composer;
 use crate::export::next_step::{Case, NextStep};
 use crate::export::words;

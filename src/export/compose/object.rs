@@ -6,6 +6,7 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
+use porthole_diagnose::advise::change::describe_rollout;
 use porthole_model::cluster::Cluster;
 use porthole_model::identity::whole_of;
 use porthole_model::object_ref::ObjectRef;
@@ -13,7 +14,6 @@ use porthole_model::part::PartId;
 use porthole_model::rollout::Rollouts;
 use porthole_model::spec::Node;
 
-use crate::diagnose::advise::change::describe_rollout;
 use crate::explain::inspection::Value;
 use crate::explain::panel::explain;
 use crate::export::clean::printable;

@@ -1,8 +1,8 @@
 //! The check of a repair, and the story of an incident that is no longer open, as blocks.
 
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::{Finding, Step};
 
-use crate::diagnose::result::finding::{Finding, Step};
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::past_incident::sections;

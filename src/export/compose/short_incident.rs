@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::fix::FixLine;
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::views::alike::Group;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::fix::FixLine;
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::views::alike::Group;
 use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};

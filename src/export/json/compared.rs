@@ -1,10 +1,10 @@
 //! [`Comparison`] → JSON for programs.
 
 use porthole_base::i18n::Lang;
+use porthole_diagnose::recovery::outcome::Outcome;
 use serde_json::{Value, json};
 
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend};
-use crate::diagnose::recovery::outcome::Outcome;
 use crate::export::json::{evidence, object};
 use crate::export::line::Quote;
 use crate::export::words::severity_id;

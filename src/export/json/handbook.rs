@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::order::SharedSort;
+use porthole_diagnose::rules::RULES;
 use serde_json::{Value, json};
 
-use crate::diagnose::rules::RULES;
 use crate::explain::reference::entry::{entry, needs};
 
 /// Every rule, by id.

@@ -1,11 +1,11 @@
 //! Failing requests and recent changes in the JSON report.
 
+use porthole_diagnose::read::standing::requests::{Outage, outages};
 use porthole_model::cluster::Cluster;
 use porthole_model::rollout::template::Difference;
 use porthole_model::rollout::{Rollout, Rollouts};
 use serde::Serialize;
 
-use crate::diagnose::read::standing::requests::{Outage, outages};
 use crate::export::json::object;
 use crate::export::json::schema::ObjectJson;
 

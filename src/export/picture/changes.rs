@@ -4,12 +4,12 @@ use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::text;
+use porthole_diagnose::recovery::State;
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
-use crate::diagnose::recovery::State;
-use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::export::picture::fates::Fates;
 use crate::export::picture::mark::Mark;
 use crate::layout::scene::{Format, Health, Part, Shape};

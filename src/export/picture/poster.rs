@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Severity;
+use porthole_diagnose::views::chain_steps::effect_groups;
 use porthole_model::part::PartId;
 use porthole_model::query::pods::list_names;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Severity;
-use crate::diagnose::views::chain_steps::effect_groups;
 use crate::export::captions::caption_text;
 use crate::export::clean::printable;
 use crate::export::drawio::drawio;

@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::text;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::views::alike::other_roots;
+use porthole_diagnose::views::chain_steps::effect_groups;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::views::alike::other_roots;
-use crate::diagnose::views::chain_steps::effect_groups;
 use crate::export::captions::caption_text;
 use crate::export::mermaid::mermaid;
 use crate::export::picture::chain::{MAX_TRIED, Step, number, places};

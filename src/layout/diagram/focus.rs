@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::diagnosis::Limit;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::views::alike;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
 
-use crate::diagnose::result::diagnosis::Limit;
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::views::alike;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::{DiagramRequest, faults_only, level};
 use crate::layout::site::{Site, Whereabouts, whereabouts};

@@ -3,10 +3,10 @@
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::diagnose::result::finding::Finding;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::application::Reason;

@@ -4,10 +4,10 @@
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::component::Role;
 use porthole_model::part::PartId;
 
-use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::nodes::kubelet_id;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;

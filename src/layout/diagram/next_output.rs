@@ -3,10 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::command::Command;
 use porthole_model::part::PartId;
 use porthole_model::query::pods::pod_status;
 
-use crate::diagnose::command::Command;
 use crate::layout::architecture::gather::notes;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;

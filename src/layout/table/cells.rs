@@ -6,6 +6,7 @@ use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::time::duration::human_duration;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::cluster::{Cluster, Other};
 use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;
@@ -14,7 +15,6 @@ use porthole_model::pod::Pod;
 use porthole_model::quantity::format_quantity;
 use porthole_model::query::node_fit::{allocatable, requested_on_node};
 
-use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::health::{Ranked, node_health, pod_health};
 use crate::layout::scene::Health;
 use crate::layout::table::Column;

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::time::Stamp;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::identity::whole_of;
 use porthole_model::moment::{Grade, Moment, all_moments};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::diagnose::result::finding::Finding;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, node_health, object_health, pod_health};
 use crate::layout::measure::mono_ems;

@@ -4,12 +4,12 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::time::Stamp;
+use porthole_diagnose::result::finding::Severity;
+use porthole_diagnose::views::glance::incident_age;
+use porthole_diagnose::views::moments::can_be_first;
 use porthole_model::moment::{Moment, newest_time};
 use porthole_model::part::PartId;
 
-use crate::diagnose::result::finding::Severity;
-use crate::diagnose::views::glance::incident_age;
-use crate::diagnose::views::moments::can_be_first;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::geometry::Rect;

@@ -1,10 +1,10 @@
 //! The ports of a Service, from any output format.
 
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Other;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::diagnose::result::finding::Severity;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::scene::{Caption, Health};

@@ -5,16 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_diagnose::read::standing::course::unusual_progress;
+use porthole_diagnose::read::standing::noise::Noise;
+use porthole_diagnose::read::standing::requests::{failing_ends, outages_without};
+use porthole_diagnose::result::finding::Place;
 use porthole_model::cluster::Cluster;
 use porthole_model::graph::Relation;
 use porthole_model::identity::{is_same_host, node_of_host};
 use porthole_model::traffic::{Answered, Flow};
 use porthole_model::writes::writes;
 
-use crate::diagnose::read::standing::course::unusual_progress;
-use crate::diagnose::read::standing::noise::Noise;
-use crate::diagnose::read::standing::requests::{failing_ends, outages_without};
-use crate::diagnose::result::finding::Place;
 use crate::report::Report;
 
 /// Lines by source and number.

@@ -6,11 +6,11 @@ use std::ops::RangeInclusive;
 use porthole_base::command_line::CommandLine;
 use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::identity::WorkloadId;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Finding;
 use crate::link::draft::Place;
 use crate::link::excerpt::is_received;
 use crate::link::reduce::quotes::proof_spans;

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::result::diagnosis::Diagnosis;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::link::contents::draft_of;
 use crate::link::draft::Draft;
 use crate::link::excerpt::plain::has_detailed_pods;

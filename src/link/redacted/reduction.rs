@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use porthole_base::pod_status::PodState;
 use porthole_base::span::{Seen, Span};
+use porthole_diagnose::read::standing::noise::MIN_ERRORS;
 use porthole_model::cluster::Cluster;
 use porthole_model::comparison::stated_differences;
 use porthole_model::graph::{Relation, State};
@@ -16,7 +17,6 @@ use porthole_redact::literals::Literals;
 use porthole_redact::personal::{client_addresses, personal_fields, private_values};
 use porthole_redact::{MASK, replace_ranges};
 
-use crate::diagnose::read::standing::noise::MIN_ERRORS;
 use crate::link::draft::Place;
 use crate::link::redacted::commands::{Commands, possible_names};
 use crate::link::redacted::needed_names::Values;

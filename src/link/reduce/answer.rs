@@ -2,13 +2,13 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::{Confidence, Finding, Severity};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::views::{chain_steps, glance};
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::{Confidence, Finding, Severity};
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::views::{chain_steps, glance};
 use crate::link::reduce::quotes::proof_spans;
 use crate::link::story;
 use crate::report::Report;

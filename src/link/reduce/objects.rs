@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_diagnose::result::finding::Finding;
 use porthole_model::cluster::Cluster;
 use porthole_model::graph::{Break, Relation, State};
 use porthole_model::identity::whole_of;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::rollout::Rollouts;
 
-use crate::diagnose::result::finding::Finding;
 use crate::link::reduce::answer::Shared;
 use crate::link::reduce::incidents::{Group, group};
 use crate::link::reduce::outline::{Block, Item, Outline};

@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 
 use porthole_base::span::Span;
 use porthole_base::strings::template_of;
+use porthole_diagnose::result::finding::Finding;
 
-use crate::diagnose::result::finding::Finding;
 use crate::link::draft::{Draft, Place};
 use crate::link::excerpt::kept::counted_lines;
 use crate::link::quotes::{Found, Occurrence, QuoteKind};

@@ -7,10 +7,9 @@ use porthole_base::phrase;
 use porthole_catalogue::entries::{entries, entry};
 use porthole_catalogue::entry::Entry;
 use porthole_catalogue::schema::Role;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::rules::RULES;
 use porthole_read::ingest::link_format::fnv_1a;
-
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::rules::RULES;
 
 /// The id of a rule or a catalogue entry, and its text.
 pub(super) type Choice = (&'static str, Phrase);

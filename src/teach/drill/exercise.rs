@@ -6,12 +6,12 @@ use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::time::age;
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::incident::Incident;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::workload::workload_name;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::result::incident::Incident;
 use crate::explain::incident::{Form, State, picture};
 use crate::report::Report;
 use crate::teach::drill::Drill;

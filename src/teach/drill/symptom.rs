@@ -5,10 +5,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_catalogue::entries::entry;
-
-use crate::diagnose::candidate::depth::Depth;
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::rule_with_id;
+use porthole_diagnose::candidate::depth::Depth;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::rule_with_id;
 
 /// What the outputs show about the cause behind `root`; `None` if `root` is a cause itself. `log_lines` are those among its evidence.
 pub(super) fn behind_symptom(root: &Finding, log_lines: &[&str]) -> Option<Phrase> {

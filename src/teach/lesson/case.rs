@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::{Seen, Span};
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::cluster::Cluster;
 
-use crate::diagnose::result::finding::Evidence;
 use crate::report::Report;
 
 /// Placeholder names with their values.

@@ -16,6 +16,7 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::hosting::hosting;
@@ -24,7 +25,6 @@ use porthole_model::pod::Pod;
 use porthole_model::products;
 use porthole_model::records::record;
 
-use crate::diagnose::result::finding;
 use crate::explain::article::Article;
 use crate::explain::articles::article_for;
 use crate::explain::explanation::Explanation;

@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_diagnose::recovery::outcome::Outcome;
 
 use crate::compare::comparison::{Chapter, KnownBy};
-use crate::diagnose::recovery::outcome::Outcome;
 
 pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
 pub const HOW: Text = text!(
@@ -70,11 +70,11 @@ pub fn changes(count: usize) -> Phrase {
 #[cfg(test)]
 mod tests {
     use porthole_base::i18n::Phrase;
+    use porthole_diagnose::recovery::outcome::Outcome;
+    use porthole_diagnose::result::finding::Severity;
 
     use super::tally;
     use crate::compare::comparison::{Chapter, Trend};
-    use crate::diagnose::recovery::outcome::Outcome;
-    use crate::diagnose::result::finding::Severity;
 
     fn chapter(fate: Outcome) -> Chapter {
         Chapter { fate, trend: Trend::Neutral, severity: Severity::Warning, headline: Phrase::default(), points: Vec::new() }

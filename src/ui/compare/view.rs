@@ -1,12 +1,12 @@
 //! The comparison card (headline, incidents and changed objects), and the dialog that takes the second output.
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::object_ref::ObjectRef;
 use yew::prelude::*;
 
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend};
-use crate::diagnose::recovery::outcome::Outcome;
-use crate::diagnose::result::finding::Evidence;
 use crate::ui::compare::strings;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

@@ -3,11 +3,11 @@
 use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::result::finding::{Confidence, Evidence, Finding};
+use porthole_diagnose::result::fix::FixLine;
+use porthole_diagnose::result::incident::Incident;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::{Confidence, Evidence, Finding};
-use crate::diagnose::result::fix::FixLine;
-use crate::diagnose::result::incident::Incident;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::next_step::next_step;

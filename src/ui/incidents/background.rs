@@ -1,9 +1,9 @@
 //! The background of a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::diagnosis::Resolved;
 use yew::prelude::*;
 
-use crate::diagnose::result::diagnosis::Resolved;
 use crate::export::words;
 use crate::report::SourceReport;
 use crate::ui::context::App;

@@ -1,9 +1,9 @@
 //! All about an incident: the fold of the open one, and a whole incident for print. The short form is in `answer.rs`.
 
+use porthole_diagnose::result::finding::Step;
+use porthole_diagnose::result::incident::Incident;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Step;
-use crate::diagnose::result::incident::Incident;
 use crate::ui::context::App;
 use crate::ui::incidents::dismissal::dismiss;
 use crate::ui::incidents::impact::{Rows, impact};

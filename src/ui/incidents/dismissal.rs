@@ -1,10 +1,10 @@
 //! The form that dismisses a finding, and the list of dismissed findings.
 
+use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_diagnose::result::finding::Finding;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::diagnose::result::dismissal::Dismissal;
-use crate::diagnose::result::finding::Finding;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::dismissal_strings;

@@ -1,8 +1,8 @@
 //! A single finding, folded to its title.
 
+use porthole_diagnose::result::finding::Evidence;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Evidence;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::dismissal::dismiss;

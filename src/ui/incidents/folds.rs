@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use yew::prelude::*;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::export::words;
 use crate::report::SourceReport;
 use crate::ui::context::App;

@@ -1,10 +1,10 @@
 //! The impact of an incident, what is at risk, and what still works.
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::views::glance;
 use yew::prelude::*;
 
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::views::glance;
 use crate::ui::context::App;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::widgets::prose::prose;

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::views::alike;
+use porthole_diagnose::views::alike::Row;
+use porthole_diagnose::views::namespace_filter::hidden_count;
 use yew::prelude::*;
 
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::views::alike;
-use crate::diagnose::views::alike::Row;
-use crate::diagnose::views::namespace_filter::hidden_count;
 use crate::ui::context::App;
 use crate::ui::ids::ANSWER;
 use crate::ui::incidents::{headline_strings, strings as incidents};

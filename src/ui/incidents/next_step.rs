@@ -3,11 +3,11 @@
 use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::result::finding::Step;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Step;
 use crate::export::next_step::NextStep;
 use crate::export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT, REPEAT_COMMAND};
 use crate::ui::context::App;

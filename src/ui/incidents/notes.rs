@@ -1,10 +1,10 @@
 //! Findings outside any incident: notes grouped by rule, hardening advice, and errors that no rule explains.
 
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::unexplained::Unexplained;
 use yew::prelude::*;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::result::unexplained::Unexplained;
 use crate::ui::context::App;
 use crate::ui::incidents::finding_note::finding_note;
 use crate::ui::incidents::{strings as incidents, verdict_strings};

@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_diagnose::result::finding::Evidence;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Evidence;
 use crate::explain::overview::Fact;
 use crate::ui::context::App;
 use crate::ui::inspector::strings as details;

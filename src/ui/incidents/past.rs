@@ -1,11 +1,11 @@
 //! The story of an incident that is no longer open: what happened, what shows that it is over, and the check that is still needed.
 
 use porthole_base::phrase;
+use porthole_diagnose::recovery::{PastIncident, State};
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::{Evidence, Finding};
 use yew::prelude::*;
 
-use crate::diagnose::recovery::{PastIncident, State};
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::export::next_step::NextStep;
 use crate::export::past_incident::{Section, sections};
 use crate::export::words::EARLIER;

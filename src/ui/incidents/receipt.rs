@@ -4,12 +4,12 @@ use porthole_base::command_line::CommandLine;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::visible::reveal_for_page;
 use porthole_base::{phrase, text};
+use porthole_diagnose::recovery::follow_up::{Answer, Round};
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::pod_count::PodCount;
 use yew::prelude::*;
 
-use crate::diagnose::recovery::follow_up::{Answer, Round};
-use crate::diagnose::recovery::outcome::Outcome;
-use crate::diagnose::result::diagnosis::Diagnosis;
 use crate::report::{BlockReport, SourceReport};
 use crate::ui::context::App;
 use crate::ui::incidents::answer_strings;

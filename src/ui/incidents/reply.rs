@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_diagnose::command::read_back::is_read;
+use porthole_diagnose::result::finding::Step;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use crate::diagnose::command::read_back::is_read;
-use crate::diagnose::result::finding::Step;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
 use crate::ui::start::paste::{take_paste, take_text};

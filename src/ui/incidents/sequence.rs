@@ -5,9 +5,9 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::text;
+use porthole_diagnose::result::incident::Incident;
 use yew::prelude::*;
 
-use crate::diagnose::result::incident::Incident;
 use crate::explain::words::ago;
 use crate::ui::context::App;
 use crate::ui::widgets::prose::prose;

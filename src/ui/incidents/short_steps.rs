@@ -3,10 +3,10 @@
 use porthole_base::i18n::Text;
 use porthole_base::order::SharedSort;
 use porthole_base::text;
+use porthole_diagnose::result::finding::Confidence;
+use porthole_diagnose::result::incident::{Effect, Incident};
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Confidence;
-use crate::diagnose::result::incident::{Effect, Incident};
 use crate::export::short::{ShortAnswer, is_inferred};
 use crate::export::words::confidence;
 use crate::ui::context::App;

@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Evidence;
 use crate::explain::incident::selection::groups_about;
 use crate::explain::incident::{Form, Group, Item, State};
 use crate::explain::inspection::Inspection;

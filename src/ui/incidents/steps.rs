@@ -1,11 +1,11 @@
 //! The steps of an incident, numbered as in the diagram, each with its proof.
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::finding::{Evidence, Finding};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::views::chain_steps;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::{Evidence, Finding};
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::views::chain_steps;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
 use crate::ui::logs::view::open_log;

@@ -2,8 +2,8 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::finding::{Confidence, Severity};
 
-use crate::diagnose::result::finding::{Confidence, Severity};
 use crate::export::words;
 pub use crate::export::words::{
     ALTERNATIVES, AT_RISK as RISK, CHANGES, FIX, HIT, NEXT, NOT_JUDGED as GAPS, NOTES, POSTURE, POSTURE_WHY, STILL_WORKS as WORKS,
@@ -63,7 +63,7 @@ pub fn more_notes(count: usize) -> Phrase {
 
 /// `on node-1`.
 pub fn on_node(node: &str) -> Phrase {
-    phrase!("on {node}", "在 {node} 上", node = crate::diagnose::result::finding::node_in_words(node))
+    phrase!("on {node}", "在 {node} 上", node = porthole_diagnose::result::finding::node_in_words(node))
 }
 
 /// `3 lines were not recognised`.

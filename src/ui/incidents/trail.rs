@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::recovery::follow_up::{Answer, Round};
+use porthole_diagnose::recovery::outcome::Outcome;
 use yew::prelude::*;
 
-use crate::diagnose::recovery::follow_up::{Answer, Round};
-use crate::diagnose::recovery::outcome::Outcome;
 use crate::export::words::ALREADY_CHECKED;
 use crate::report::excerpt::typed_command;
 use crate::ui::context::App;

@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::result::verdict::Verdict;
 use yew::prelude::*;
 
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::result::verdict::Verdict;
 use crate::export::answer::{Answer, Subject};
 use crate::export::short::confidence_label;
 use crate::export::wrap::columns;

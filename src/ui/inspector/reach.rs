@@ -1,11 +1,11 @@
 //! "Can it reach …?": follows a connection from the selected pod or workload, hop by hop.
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::finding::Evidence;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Evidence;
 use crate::explain::connection::{Check, Connection};
 use crate::explain::inspection::{Inspection, Tone};
 use crate::ui::context::App;

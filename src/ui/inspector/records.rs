@@ -2,9 +2,9 @@
 
 use porthole_base::span::Span;
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::result::incident::Incident;
 use yew::prelude::*;
 
-use crate::diagnose::result::incident::Incident;
 use crate::explain::inspection::{EventRow, Excerpt, Tone};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;

@@ -1,11 +1,11 @@
 //! The class screen: the lesson step by step, for a projector.
 
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::result::finding;
+use porthole_diagnose::result::finding::Place;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding;
-use crate::diagnose::result::finding::Place;
 use crate::explain::reference::entry::entry;
 use crate::export::picture::changes::Marks;
 use crate::layout::scene::Part;

@@ -6,13 +6,13 @@
 use std::rc::Rc;
 
 use porthole_base::time::Stamp;
+use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_model::part::PartId;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact as redact;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
 
-use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::cover::Cover;
 use crate::ui::input::{Input, Origin};
 use crate::ui::route::{Route, decode, encode, parse_part, part_word};

@@ -1,8 +1,8 @@
 //! The printed result: the diagram, every incident with its evidence, and the notes. It is rendered only while printing.
 
+use porthole_diagnose::result::incident::Incident;
 use yew::prelude::*;
 
-use crate::diagnose::result::incident::Incident;
 use crate::export::picture::chain::places;
 use crate::export::words;
 use crate::layout::geometry::Point;

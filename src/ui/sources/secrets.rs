@@ -1,10 +1,10 @@
 //! The notice that the input contains secrets: how many of each kind, and where.
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::diagnosis::Limit;
 use porthole_redact::hit::{Tally, totals};
 use yew::prelude::*;
 
-use crate::diagnose::result::diagnosis::Limit;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::strings as page;

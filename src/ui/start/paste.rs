@@ -1,13 +1,13 @@
 //! Handles pastes anywhere on the page, and turns texts into inputs.
 
 use gloo_events::{EventListener, EventListenerOptions};
+use porthole_diagnose::command::Command;
 use porthole_read::ingest::prompt::prompted;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
 
-use crate::diagnose::command::Command;
 use crate::ui::context::App;
 use crate::ui::drill::effects::paste_into_prompt;
 use crate::ui::input::{Input, Origin};

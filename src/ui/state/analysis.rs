@@ -7,12 +7,12 @@ use std::rc::Rc;
 use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::span::Span;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::incident::{Effect, Incident};
+use porthole_diagnose::views::chain_steps::effect_groups;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::diagnose::result::finding::Finding;
-use crate::diagnose::result::incident::{Effect, Incident};
-use crate::diagnose::views::chain_steps::effect_groups;
 use crate::export::picture::chain::Step;
 use crate::export::picture::chain::closest;
 use crate::export::picture::changes::Marks;

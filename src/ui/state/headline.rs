@@ -1,11 +1,11 @@
 //! The headline, the open incident and the next commands.
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_diagnose::result::finding::{Severity, Step};
+use porthole_diagnose::result::incident::Incident;
+use porthole_diagnose::result::verdict::Verdict;
+use porthole_diagnose::views::namespace_filter::none_in;
 
-use crate::diagnose::result::finding::{Severity, Step};
-use crate::diagnose::result::incident::Incident;
-use crate::diagnose::result::verdict::Verdict;
-use crate::diagnose::views::namespace_filter::none_in;
 use crate::export::next_step::{Case, NextStep};
 use crate::report::outputs::Outputs;
 use crate::ui::state::AppState;

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_read::parse;
 use porthole_read::parse::correction::Correction;
 
-use crate::diagnose::result::dismissal::Dismissal;
 use crate::link::notes::Notes;
 use crate::ui::input::{Input, Origin, TOO_LARGE};
 use crate::ui::lines::Lines;

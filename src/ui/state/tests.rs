@@ -5,14 +5,14 @@ use std::borrow::Cow;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{SourceId, Span};
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::finding::{Confidence, Finding, Proof, Severity};
+use porthole_diagnose::result::incident::Incident;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse;
 use porthole_read::parse::correction::Correction;
 
 use super::*;
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::result::finding::{Confidence, Finding, Proof, Severity};
-use crate::diagnose::result::incident::Incident;
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 use crate::report::SourceReport;
 use crate::ui::input::{Origin, TOO_LARGE};

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::result::finding::{Place, Step};
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::{Place, Step};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use porthole_base::span::Span;
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::result::finding::Finding;
 use yew::prelude::*;
 
-use crate::diagnose::result::finding::Finding;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::line::Line;
 use crate::ui::context::App;

@@ -6,10 +6,10 @@ use porthole_base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
 use porthole_base::i18n::Phrase;
 use porthole_base::strings::cells_of;
 use porthole_base::visible::reveal_for_page;
+use porthole_diagnose::render::quote::shorten_quote;
+use porthole_diagnose::result::finding::Evidence;
 use yew::prelude::*;
 
-use crate::diagnose::render::quote::shorten_quote;
-use crate::diagnose::result::finding::Evidence;
 use crate::export::proof::is_table_header;
 use crate::export::proof::proofs;
 use crate::export::short::ShortAnswer;

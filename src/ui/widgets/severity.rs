@@ -1,10 +1,10 @@
 //! Severity, confidence and trend, always shown by text as well as by colour.
 
 use porthole_base::i18n::Text;
+use porthole_diagnose::result::finding::{Confidence, Severity};
 use yew::prelude::*;
 
 use crate::compare::comparison::Trend;
-use crate::diagnose::result::finding::{Confidence, Severity};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;

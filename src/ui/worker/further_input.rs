@@ -1,12 +1,12 @@
 //! Examines an input before it joins a diagnosis: whether it is usable, and which suggested command it answers if it shows none.
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::result::finding::Step;
+use porthole_diagnose::views::search::Search;
 use porthole_read::ingest::origin::Origin;
 use porthole_read::ingest::prompt::prompted;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::finding::Step;
-use crate::diagnose::views::search::Search;
 use crate::export::next_step::{Case, NextStep};
 use crate::report::Report;
 use crate::report::outputs::Outputs;

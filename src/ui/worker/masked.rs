@@ -1,9 +1,9 @@
 //! A copy of the inputs with the user's masks applied, for sharing.
 
 use porthole_base::span::Span;
+use porthole_diagnose::result::finding::Finding;
 use porthole_redact::masks::Masks;
 
-use crate::diagnose::result::finding::Finding;
 use crate::link::cover::CoverDraft;
 use crate::link::outgoing::contents::{Contents, Scope};
 use crate::report::Report;

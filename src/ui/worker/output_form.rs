@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
+use porthole_diagnose::command::Command;
 use porthole_model::cluster::Cluster;
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::{ObjectRef, is_placeholder};
 use porthole_model::spec::Form;
 use porthole_read::parse::kubectl_command::KubectlCommand;
 
-use crate::diagnose::command::Command;
 use crate::report::{BlockReport, Report};
 
 /// The formats in which kubectl prints a cluster and its objects.

@@ -4,13 +4,13 @@
 //! copying them; `packaging/boot/worker.js` describes the envelope.
 
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::hit::Tally;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::diagnose::result::dismissal::Dismissal;
 use crate::explain::connection::Connection;
 use crate::explain::explanation::Explanation;
 use crate::explain::incident::Group;

@@ -5,17 +5,17 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::recovery::follow_up::Round;
+use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::views::glance::incident_age;
+use porthole_diagnose::views::moments;
+use porthole_diagnose::views::moments::KeyMoment;
+use porthole_diagnose::views::search::Search;
 use porthole_model::cluster::Cluster;
 use porthole_model::moment::all_moments;
 use serde::{Deserialize, Serialize};
 
 use crate::compare::comparison::Comparison;
-use crate::diagnose::recovery::follow_up::Round;
-use crate::diagnose::result::diagnosis::Diagnosis;
-use crate::diagnose::views::glance::incident_age;
-use crate::diagnose::views::moments;
-use crate::diagnose::views::moments::KeyMoment;
-use crate::diagnose::views::search::Search;
 use crate::explain::overview::{Fact, overview, properties};
 use crate::report::excerpt::is_excerpt;
 use crate::report::{Report, SourceReport, understood};

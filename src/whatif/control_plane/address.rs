@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::pods::list_names;
 
-use crate::diagnose::command::command;
 use crate::explain::words::span_of;
 use crate::whatif::evictions::EvictionLimit;
 use crate::whatif::situation::Situation;

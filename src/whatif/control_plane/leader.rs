@@ -1,9 +1,9 @@
 //! Leader failover of the scheduler and the controller manager.
 
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::component::Role;
 
-use crate::diagnose::command::command;
 use crate::whatif::failure::What;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::TAKEOVER;

@@ -3,11 +3,11 @@
 use porthole_base::CHECKED;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::pods::list_names;
 use porthole_model::topology::{EtcdLayout, Quorum};
 
-use crate::diagnose::command::command;
 use crate::whatif::control_plane::datastore::Datastore;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::{LEADER_EXITS, SERVER_LEAVES};

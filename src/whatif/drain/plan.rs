@@ -6,11 +6,11 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
+use porthole_diagnose::result::finding::Step;
 use porthole_model::cluster::Cluster;
 use porthole_model::pod::Pod;
 
-use crate::diagnose::command::command;
-use crate::diagnose::result::finding::Step;
 use crate::whatif::drain::DrainVerdict;
 use crate::whatif::drain::budgets::{Budget, budgets};
 use crate::whatif::drain::pods::{Evictee, finalizer, ignores_budgets};

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::list_names;
 
-use crate::diagnose::command::command;
 use crate::whatif::controller::Controller;
 use crate::whatif::drain::plan::{Obstacle, Plan};
 use crate::whatif::drain::pods::finalizer;

@@ -1,7 +1,7 @@
 //! Advice is safe to follow: over all rules and catalogue entries, as the user sees them.
 
-use porthole::diagnose::result::finding::Finding;
-use porthole::diagnose::rules::RULES;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::rules::RULES;
 
 use super::*;
 use crate::support::catalogue::{Next, Tag};

@@ -62,7 +62,7 @@ fn a_few_words_of_any_entry_in_an_unrelated_sentence_prove_no_cause() {
         let findings = diagnose(&[&format!("{command}\n{prefix}harbour crane {pattern} beside barley barges\n")]).findings;
         findings
             .iter()
-            .any(|finding| finding.rule == id && finding.confidence > porthole::diagnose::result::finding::Confidence::Possible)
+            .any(|finding| finding.rule == id && finding.confidence > porthole_diagnose::result::finding::Confidence::Possible)
             .then(|| pattern.to_owned())
     });
 }

@@ -1,6 +1,6 @@
 //! Substitution: every reason why a provider is down explains the same dependants.
 
-use porthole::diagnose::result::finding::Confidence;
+use porthole_diagnose::result::finding::Confidence;
 
 use super::outages::{OUTAGES, event, pod, table};
 use super::{diagnose, incidents};

@@ -34,8 +34,7 @@ fn application(namespace: &str, error: Option<&str>) -> String {
 
 /// The incidents that touch a namespace, each with all its findings and their objects.
 fn incidents_in(diagnosis: &Diagnosis, namespace: &str) -> Vec<Vec<String>> {
-    let findings =
-        |it: &porthole::diagnose::result::incident::Incident| it.findings().map(|at| &diagnosis.findings[at]).collect::<Vec<_>>();
+    let findings = |it: &porthole_diagnose::result::incident::Incident| it.findings().map(|at| &diagnosis.findings[at]).collect::<Vec<_>>();
     let all = diagnosis.incidents.iter().map(findings);
     let own = all.filter(|it| it.iter().flat_map(|finding| finding.objects()).any(|id| id.namespace.as_deref() == Some(namespace)));
     own.map(|it| it.iter().map(|it| format!("{} {:?} {} {:?}", it.rule, it.severity, it.subject, it.also)).collect()).collect()

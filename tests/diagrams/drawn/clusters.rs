@@ -1,10 +1,10 @@
 //! Reports built by hand.
 
-use porthole::diagnose::result::finding::{Confidence, Finding, Proof, Severity};
 use porthole::report::Report;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
+use porthole_diagnose::result::finding::{Confidence, Finding, Proof, Severity};
 use porthole_model::cluster::{Endpoint, Inference};
 use porthole_model::component::{Certainty, Placement, Recognised, Role};
 use porthole_model::node::Node;

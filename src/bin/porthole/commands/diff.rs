@@ -4,8 +4,6 @@ use std::ffi::OsStr;
 
 use porthole::compare::compare;
 use porthole::compare::comparison::Comparison;
-use porthole::diagnose::recovery::outcome::Outcome;
-use porthole::diagnose::result::finding::Severity;
 use porthole::export::clean::printable;
 use porthole::export::compared::compose_comparison;
 use porthole::export::json::compared::compared_json;
@@ -18,6 +16,8 @@ use porthole::session::Session;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
+use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_diagnose::result::finding::Severity;
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::{analyze, apply_masks, session, warn_of_stops, warn_of_unused_masks};

@@ -3,7 +3,6 @@
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
-use porthole::diagnose::result::dismissal::Dismissal;
 use porthole::export::shared_comparison::second_side;
 use porthole::link::contents::NAME;
 use porthole::link::cover::Cover;
@@ -14,6 +13,7 @@ use porthole::session::Session;
 use porthole::teach::drill::parcel::is_drill;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 use porthole_read::ingest::link_format::wrapped::{file_of_link, is_parcel};

@@ -1,12 +1,12 @@
 //! `porthole reach`: whether one workload can connect to another, hop by hop.
 
-use porthole::diagnose::reach::{self, Hop, Outcome, Reach};
 use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
 use porthole::link::outgoing::Outgoing;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
+use porthole_diagnose::reach::{self, Hop, Outcome, Reach};
 use serde_json::{Value, json};
 
 use super::{Command, EXIT_CODES, EXIT_NOT_KUBECTL, Operands, Table};

@@ -1,6 +1,5 @@
 //! The tools of the MCP server. Their descriptions and errors are for a model, and are in English only.
 
-use porthole::diagnose::reach::reach;
 use porthole::explain::find::find;
 use porthole::export::clean::printable;
 use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text, incident_blocks};
@@ -12,6 +11,7 @@ use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole_base::kind::Kind;
+use porthole_diagnose::reach::reach;
 use porthole_model::object_ref::ObjectRef;
 use serde_json::{Map, Value, json};
 

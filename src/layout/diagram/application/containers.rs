@@ -6,6 +6,7 @@ use porthole_base::pod_status::PodState;
 use porthole_base::span::Seen;
 use porthole_base::time::age;
 use porthole_base::{phrase, text};
+use porthole_diagnose::families::probes::budget_of;
 use porthole_model::part::PartId;
 use porthole_model::pod::{Container, is_token_path};
 use porthole_model::probe::without_thresholds;
@@ -13,7 +14,6 @@ use porthole_model::quantity::milli;
 use porthole_model::query::pods::pod_status;
 use porthole_model::spec::{ContainerPort, Node};
 
-use crate::diagnose::families::probes::budget_of;
 use crate::explain::incident::State;
 use crate::explain::incident::stage::Stage;
 use crate::layout::diagram::application::panel::Panel;

@@ -1,8 +1,8 @@
 //! Shows why the cause fails on the other levels: on its card, or in a band if it has none.
 
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::Finding;
 
-use crate::diagnose::result::finding::Finding;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::application::subject::Subject;

@@ -5,12 +5,12 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_diagnose::families::pending::{counts, deciding_reason};
+use porthole_diagnose::read::scheduler::{Reason, Refusal, RefusalReason};
 use porthole_model::pod::Pod;
 use porthole_model::quantity::format_quantity;
 use porthole_model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
 
-use crate::diagnose::families::pending::{counts, deciding_reason};
-use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason};
 use crate::layout::diagram::application::neighbours::wire;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;

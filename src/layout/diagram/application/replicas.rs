@@ -6,6 +6,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::time::age;
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Cluster;
 use porthole_model::comparison::{Baseline, Comparer};
 use porthole_model::object_ref::ObjectRef;
@@ -14,7 +15,6 @@ use porthole_model::query::pods::list_names;
 use porthole_model::rollout::Rollouts;
 use porthole_model::traffic::Answered;
 
-use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
 use crate::layout::diagram::card::ObjectCard;

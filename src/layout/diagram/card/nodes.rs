@@ -3,6 +3,7 @@
 use porthole_base::kind::Kind;
 use porthole_base::order::Set;
 use porthole_base::text;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::component::Role;
 use porthole_model::hosting::neutral_store_name;
 use porthole_model::node::Node;
@@ -12,7 +13,6 @@ use porthole_model::part::PartId;
 use porthole_model::records::record;
 use porthole_model::topology::{ControlPlaneNode, Presence};
 
-use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pod;
 use crate::layout::diagram::chips::words;

@@ -2,9 +2,9 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::object_ref::ObjectRef;
 
-use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::Ranked;

@@ -6,11 +6,11 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::graph::{Break, Reference, Relation, State};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::diagnose::result::finding::Severity;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::map::cards::is_given;

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::topology::Presence;
 
-use crate::diagnose::result::finding::{Finding, Severity};
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::nodes::missing_pod;
 use crate::layout::diagram::chips::words;

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_catalogue::schema::{Site, Tag};
+use porthole_diagnose::result::finding::{Finding, Severity};
+use porthole_diagnose::views::site::whereabouts;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::identity::{role_of, whole_of};
@@ -12,8 +14,6 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::on_lost_node;
 
-use crate::diagnose::result::finding::{Finding, Severity};
-use crate::diagnose::views::site::whereabouts;
 use crate::report::Report;
 use crate::teach::lesson::steps::sentence;
 

@@ -108,9 +108,9 @@ const CAUSES: [&str; 11] = [
 
 /// Which finding of an incident is the cause?
 pub(crate) fn cause(input: &Input<'_>) -> Option<Case> {
-    use crate::diagnose::result::finding::Confidence;
+    use porthole_diagnose::result::finding::Confidence;
     let findings = &input.report.diagnosis.findings;
-    let sure = |it: &&crate::diagnose::result::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
+    let sure = |it: &&porthole_diagnose::result::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
     let incident = input.report.diagnosis.incidents.iter().find(sure)?;
     let root = findings.get(incident.root).filter(|it| CAUSES.contains(&it.rule.as_str()))?;
     let first = root.evidence.iter().next()?;

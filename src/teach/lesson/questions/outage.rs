@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::command::namespace_flag;
 use porthole_model::component::Role;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{list_names, on_lost_node, pod_line, pods_of};
 use porthole_model::query::workload::replica_set;
 
-use crate::diagnose::command::namespace_flag;
 use crate::teach::lesson::case::{Case, Input, plain};
 use crate::teach::lesson::questions::failure::{is_stateful, workers};
 use crate::teach::lesson::questions::store::members;

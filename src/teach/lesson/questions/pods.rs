@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
+use porthole_diagnose::command::namespace_flag;
 use porthole_model::component::Placement;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_line, pod_status};
 use porthole_model::query::workload::replica_set;
 
-use crate::diagnose::command::namespace_flag;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::span_of;
 use crate::teach::lesson::case::{Case, Input, plain};

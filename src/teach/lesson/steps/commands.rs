@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_diagnose::families::flags_step::describe;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::hosting::hosting;
 
-use crate::diagnose::families::flags_step::describe;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::components::instance;
 use crate::teach::lesson::steps::nodes::is_distribution;

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
 use porthole_model::application::is_system_namespace;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::hosting::hosting;
 use porthole_model::pod::Pod;
 
-use crate::diagnose::command::command;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::nodes::{is_distribution, unseen};
 use crate::teach::lesson::steps::rows::rows;

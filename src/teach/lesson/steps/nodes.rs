@@ -6,6 +6,8 @@ use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::{phrase, text};
+use porthole_diagnose::command::command;
+use porthole_diagnose::result::finding;
 use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::part::{PartId, Section};
@@ -13,8 +15,6 @@ use porthole_model::pod::Pod;
 use porthole_model::products;
 use porthole_model::query::pods::{list_names, pod_line};
 
-use crate::diagnose::command::command;
-use crate::diagnose::result::finding;
 use crate::report::Report;
 use crate::teach::lesson::Step;
 use crate::teach::lesson::case::Case;

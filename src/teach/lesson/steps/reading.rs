@@ -3,15 +3,15 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::command::command;
+use porthole_diagnose::families::flags_step::describe;
+use porthole_diagnose::result::finding::{Evidence, Finding};
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 
-use crate::diagnose::command::command;
-use crate::diagnose::families::flags_step::describe;
-use crate::diagnose::result::finding::{Evidence, Finding};
 use crate::explain::articles::article;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::look_up;

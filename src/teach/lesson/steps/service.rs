@@ -4,6 +4,8 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::command::command;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
@@ -11,8 +13,6 @@ use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{pod_line, pod_names, pods_of};
 
-use crate::diagnose::command::command;
-use crate::diagnose::result::finding::Evidence;
 use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input};
 use crate::teach::lesson::parts::parts;

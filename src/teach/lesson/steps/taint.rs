@@ -3,10 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::span::Seen;
+use porthole_diagnose::command::command;
+use porthole_diagnose::result::finding::Evidence;
 use porthole_model::node::Node;
 
-use crate::diagnose::command::command;
-use crate::diagnose::result::finding::Evidence;
 use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::nodes::is_distribution;

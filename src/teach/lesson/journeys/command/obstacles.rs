@@ -6,13 +6,13 @@ use porthole_base::text;
 use porthole_catalogue::schema::{Site, Tag};
 use porthole_catalogue::stated::{slot, states};
 use porthole_catalogue::webhook_call::FailedCall;
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::event::Event;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::spec::{Node, Selector};
 
-use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
 use crate::report::Report;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};

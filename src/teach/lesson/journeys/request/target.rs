@@ -3,6 +3,7 @@
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_catalogue::schema::{Site, Tag};
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::{Cluster, Other};
 use porthole_model::component::Role;
 use porthole_model::graph::{Reference, Relation};
@@ -12,7 +13,6 @@ use porthole_model::pod::Pod;
 use porthole_model::query::pods::on_lost_node;
 use porthole_model::query::services::is_external_name;
 
-use crate::diagnose::result::finding::Severity;
 use crate::explain::journey::Actor;
 use crate::report::Report;
 use crate::teach::lesson::case::Input;

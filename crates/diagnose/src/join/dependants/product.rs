@@ -1,0 +1,29 @@
+//! A part of a known product may crash because a part that it calls is down.
+
+use porthole_model::identity::Basis;
+use porthole_model::records::{Record, record_of_pod};
+
+use crate::join::dependants::Providers;
+use crate::join::faults::{Explanation, Fault, Key};
+use crate::prelude::*;
+use crate::texts::join_dependants as texts;
+
+pub(super) fn called_part(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
+    let input = providers.input;
+    let pod = input.pods.get(&effect.subject).filter(|pod| pod.state().has_run() && !providers.is_serving(pod))?;
+    let caller = record_of_pod(pod).filter(|_| effect.depth == Depth::State && effect.messages.is_empty())?;
+    let is_called = |cause: &Fault<'_>| {
+        let Some((callee, part)) = input.pods.get(&cause.subject).and_then(|pod| Some((pod, record_of_pod(pod)?))) else { return false };
+        // Of two parts that call each other, neither comes first.
+        part.product() == caller.product()
+            && calls(caller, part)
+            && !calls(part, caller)
+            && providers.stops(cause)
+            && !providers.has_serving_replica(callee)
+    };
+    Explanation::new(providers.find(&Key::Kind(Kind::Pod, pod.id.namespace.clone()), &is_called), say!(calls_part), Basis::Guessed)
+}
+
+fn calls(caller: &Record, callee: &Record) -> bool {
+    caller.peers.split(' ').any(|peer| peer == callee.id)
+}

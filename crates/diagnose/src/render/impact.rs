@@ -1,0 +1,291 @@
+//! The impact of an incident in words: what is down, what still works, and what one more failure would do.
+
+use std::collections::BTreeMap;
+
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::order::Set;
+use porthole_base::order::SharedSort;
+use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::replicas::{Replicas, Serving};
+use porthole_model::records::Record;
+
+use crate::families::hanging::unreplaced;
+use crate::rank::{is_not_ready, pods_down};
+use crate::render::dependents;
+use crate::render::story::RenderedStory;
+use crate::result::finding::{Finding, Severity};
+
+/// How many workloads and Services are named.
+const MAX_NAMED: usize = 3;
+
+/// Maximum number of affected callers and routes that an incident lists.
+const MAX_AFFECTED: usize = 60;
+
+/// A sentence about the impact of an incident.
+struct Statement {
+    section: Section,
+    topic: Topic,
+    phrase: Phrase,
+}
+
+#[derive(Clone, Copy)]
+enum Section {
+    Hit,
+    StillWorks,
+    AtRisk,
+}
+
+/// The subject of a statement.
+#[derive(PartialEq, Eq)]
+pub(super) enum Topic {
+    /// All pods in the text.
+    AllPods,
+    /// A workload whose calls fail.
+    Caller(ObjectRef),
+    Other,
+}
+
+/// Who relies on a pod. Statements about applications come first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Tier {
+    Application,
+    AddOn,
+    System,
+}
+
+/// Adds the impact of the findings of an incident to its story. Returns the callers and routes that it affects, and the first sentence
+/// about a caller with that caller.
+pub(super) fn add(
+    cluster: &Cluster,
+    replicas: &Replicas<'_>,
+    members: &[&Finding],
+    story: &mut RenderedStory,
+) -> (Vec<ObjectRef>, Option<(Phrase, ObjectRef)>) {
+    story.still_works.splice(0..0, ready_nodes(cluster, members));
+    let (mut affected, mut first_caller) = (Vec::new(), None);
+    for Statement { section, topic, phrase } in statements(cluster, replicas, members, &mut affected) {
+        if let Topic::Caller(caller) = &topic {
+            first_caller.get_or_insert_with(|| (phrase.clone(), caller.clone()));
+        }
+        match section {
+            Section::Hit => story.hit.push(phrase),
+            Section::StillWorks if topic == Topic::AllPods && !story.still_works.is_empty() => {}
+            Section::StillWorks => story.still_works.push(phrase),
+            Section::AtRisk => story.at_risk.push(phrase),
+        }
+    }
+    (affected, first_caller)
+}
+
+/// Also adds the holders of the failing calls and routes to `affected`.
+fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], affected: &mut Vec<ObjectRef>) -> Vec<Statement> {
+    let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
+    let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
+    let down = pods_down(cluster, members.iter().filter(|it| it.severity >= Severity::Warning).flat_map(|it| it.objects()));
+    let mut services: Vec<&Serving<'_>> = replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).collect();
+    let id_of = |service: &&Serving<'_>| {
+        let name = service.name.rsplit('/').next()?;
+        cluster.graph.find("Service", service.pods.first()?.id.namespace.as_deref(), name).map(|it| &it.id)
+    };
+    let stopped: Vec<&ObjectRef> = services.iter().filter_map(id_of).collect();
+    let failing = dependents::failing(cluster, members, &stopped);
+    let mut seen = std::collections::BTreeSet::new();
+    affected.extend(failing.iter().map(|(reference, _)| &reference.from).filter(|id| seen.insert(*id)).take(MAX_AFFECTED).cloned());
+    all.extend(dependents::sentences(cluster, &failing).into_iter().map(|(topic, phrase)| hit(topic, phrase)));
+    if down.is_empty() {
+        all.extend(members.iter().find_map(|it| missing_replicas(cluster, it)).map(|phrase| hit(Topic::Other, phrase)));
+        return all;
+    }
+    let mut workloads = replicas.workloads_of(&down);
+    workloads.order_by_key(tier_of);
+    // The finding itself names a single pod.
+    if down.len() > 1 {
+        all.push(hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
+    }
+    all.extend(of_workloads(&workloads, &down));
+    all.extend(workloads.iter().find_map(|workload| without_add_on(cluster, workload, &down)).map(|phrase| hit(Topic::Other, phrase)));
+    services.order_by_key(|it| tier_of(it));
+    for service in services.into_iter().take(MAX_NAMED) {
+        let name = &service.name;
+        let phrase = phrase!("Service {name} is down: it has no ready pods.", "Service {name} 不可用：后端没有就绪的 Pod。", name = name);
+        all.push(hit(Topic::Other, phrase));
+    }
+    all.extend(other_pods(cluster, replicas, &down));
+    all
+}
+
+/// What the cluster loses with an add-on that has no ready pod. The rules for the control plane, DNS and the pod network say that themselves.
+fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &Set<&ObjectRef>) -> Option<Phrase> {
+    let pod = workload.pods.first()?;
+    let role = pod.component.as_ref()?.role;
+    if role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy) || !workload.ready(down).is_empty() {
+        return None;
+    }
+    cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref())?;
+    let record = cluster.record_of(&pod.id)?;
+    // A pod that is none of the known parts of a product has the product's record. The product is not down while another part runs.
+    let is_same = |own: &Record| own.id == record.id || record.parts.iter().any(|part| part.id == own.id);
+    let replaces_it = |other: &Pod| !down.contains(&&other.id) && cluster.record_of(&other.id).is_some_and(is_same);
+    if cluster.pods_of(role).any(replaces_it) {
+        return None;
+    }
+    Some(phrase!("Without {name}: {loss}", "{name} 不可用时：{loss}", name = record.name, loss = record.without.phrase()))
+}
+
+/// Pods that were never created are in no list, so only their controller shows the loss.
+fn missing_replicas(cluster: &Cluster, finding: &Finding) -> Option<Phrase> {
+    let id = Some(&finding.subject).filter(|it| matches!(it.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet))?;
+    let replicas = cluster.others.get(id)?.replicas().filter(|it| it.ready < it.wanted && finding.severity == Severity::Critical)?;
+    Some(phrase!(
+        "{name} needs {wanted} ready ‹pod|pods› and has {ready}.",
+        "{name} 需要 {wanted} 个就绪的 Pod，现在只有 {ready} 个。",
+        name = ObjectRef::path(id.namespace.as_deref(), &id.name),
+        ready = replicas.ready,
+        wanted = replicas.wanted
+    ))
+}
+
+fn tier_of(serving: &Serving<'_>) -> Tier {
+    let tier = |pod: &&Pod| match &pod.component {
+        _ if is_system(pod.id.namespace.as_deref().unwrap_or_default()) => Tier::System,
+        Some(component) if matches!(component.role, Role::Cni | Role::KubeProxy) => Tier::System,
+        Some(_) => Tier::AddOn,
+        None => Tier::Application,
+    };
+    serving.pods.first().map_or(Tier::Application, tier)
+}
+
+fn is_system(namespace: &str) -> bool {
+    namespace.starts_with("kube-") || namespace.starts_with("openshift-")
+}
+
+fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phrase {
+    let mut by_namespace: BTreeMap<&str, usize> = BTreeMap::new();
+    for pod in down {
+        *by_namespace.entry(pod.namespace.as_deref().unwrap_or("?")).or_default() += 1;
+    }
+    // Without their namespaces, all that is known is how many.
+    if by_namespace.keys().all(|it| *it == "?") {
+        by_namespace.clear();
+    }
+    let mut counts: Vec<(&str, usize)> = by_namespace.into_iter().collect();
+    counts.order_by_key(|(namespace, _)| is_system(namespace));
+    let (pods, known) = (down.len(), cluster.provenance.pods_of_sender.unwrap_or(cluster.pods.len()));
+    match (counts.as_slice(), workloads) {
+        ([], _) => phrase!(
+            "This fault makes {pods} of the {known} listed pods unavailable.",
+            "列出的 {known} 个 Pod 中有 {pods} 个因此故障不可用。",
+            pods = pods,
+            known = known
+        ),
+        ([(namespace, _)], 0 | 1) => phrase!(
+            "{pods} pods in namespace {namespace} are unavailable.",
+            "命名空间 {namespace} 中有 {pods} 个 Pod 不可用。",
+            pods = pods,
+            namespace = namespace,
+        ),
+        ([(namespace, _)], _) => phrase!(
+            "This fault makes {pods} of the {known} listed pods unavailable, across {workloads} workloads in namespace {namespace}.",
+            "列出的 {known} 个 Pod 中有 {pods} 个因此故障不可用，涉及命名空间 {namespace} 中的 {workloads} 个工作负载。",
+            pods = pods,
+            known = known,
+            workloads = workloads,
+            namespace = namespace,
+        ),
+        _ => phrase!(
+            "This fault makes {pods} of the {known} listed pods unavailable, across {workloads} ‹workload|workloads› ({which}).",
+            "列出的 {known} 个 Pod 中有 {pods} 个因此故障不可用，涉及 {workloads} 个工作负载（{which}）。",
+            pods = pods,
+            known = known,
+            workloads = workloads,
+            which = namespace_counts(&counts),
+        ),
+    }
+}
+
+/// `4 in shop, 2 in batch, 1 in logs, 5 elsewhere`
+fn namespace_counts(counts: &[(&str, usize)]) -> Phrase {
+    let mut parts: Vec<Phrase> = Vec::new();
+    let mut elsewhere: usize = 0;
+    for &(namespace, n) in counts {
+        if parts.len() < MAX_NAMED && namespace != "?" {
+            parts.push(phrase!("{n} in {namespace}", "{namespace} 中 {n} 个", n = n, namespace = namespace));
+        } else {
+            elsewhere += n;
+        }
+    }
+    if elsewhere > 0 {
+        parts.push(phrase!("{n} elsewhere", "其他 {n} 个", n = elsewhere));
+    }
+    let (en, zh): (Vec<&str>, Vec<&str>) = parts.iter().map(|it| (it.en.as_str(), it.zh.as_str())).unzip();
+    Phrase { en: en.join(", "), zh: zh.join("，") }
+}
+
+/// Workloads without a ready pod first. Those with one ready pod are at risk.
+fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statement> {
+    let mut all = Vec::new();
+    // The summary covers workloads with a single pod.
+    let several = workloads.iter().filter(|it| it.pods.len() > 1).map(|it| (it, it.ready(down)));
+    let (lost, degraded): (Vec<_>, Vec<_>) = several.partition(|(_, ready)| ready.is_empty());
+    let mut add = |section, phrase| all.push(Statement { section, topic: Topic::Other, phrase });
+    for (workload, _) in lost.into_iter().take(MAX_NAMED) {
+        let (name, n) = (&workload.name, workload.pods.len());
+        add(
+            Section::Hit,
+            phrase!("{name} is down: 0 of {n} pods are ready.", "{name} 不可用：{n} 个 Pod 全部未就绪。", name = name, n = n),
+        );
+    }
+    let has_applications = workloads.iter().any(|it| tier_of(it) < Tier::System);
+    for (at, (workload, ready)) in degraded.into_iter().enumerate() {
+        let (name, n) = (&workload.name, workload.pods.len());
+        let is_named = at < MAX_NAMED && (tier_of(workload) < Tier::System || !has_applications);
+        if is_named {
+            let phrase = phrase!(
+                "{name} still has {ready} of {n} pods ready.",
+                "{name} 仍有 {ready}/{n} 个 Pod 就绪。",
+                name = name,
+                ready = ready.len(),
+                n = n
+            );
+            add(Section::StillWorks, phrase);
+        }
+        // Every application needs DNS.
+        if let [last] = ready.as_slice()
+            && (is_named || last.component.as_ref().is_some_and(|it| it.role == Role::Dns))
+        {
+            let phrase = phrase!(
+                "{name} has only one ready pod left ({pod}). If that pod fails, {name} goes down.",
+                "{name} 只剩一个就绪的 Pod：{pod}。它一旦失败，{name} 就完全不可用。",
+                name = name,
+                pod = last.id.name,
+            );
+            add(Section::AtRisk, phrase);
+        }
+    }
+    all
+}
+
+/// A sentence about how many nodes are still Ready, if the incident is about a lost node.
+fn ready_nodes(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
+    let of_nodes = members.iter().any(|it| it.subject.kind == Kind::Node && is_not_ready(cluster, &it.subject.name));
+    let ready = if of_nodes { cluster.nodes.values().filter(|node| node.is_ready() == Some(true)).count() } else { 0 };
+    (ready > 0)
+        .then(|| phrase!("Ready nodes: {ready} of {n}.", "{n} 个节点中有 {ready} 个为 Ready。", ready = ready, n = cluster.nodes.len()))
+}
+
+/// A statement that all other pods are ready, if that is true.
+fn other_pods(cluster: &Cluster, replicas: &Replicas<'_>, down: &Set<&ObjectRef>) -> Option<Statement> {
+    let unready = down.iter().filter(|id| cluster.pods.get(id).is_some_and(|pod| cluster.is_serving(pod) != Some(true))).count();
+    let ended = || cluster.noteworthy_pods().filter(|pod| pod.is_over() && !down.contains(&&pod.id));
+    let rest = || cluster.pods.len().saturating_sub(down.len() + ended().count());
+    (unready == replicas.unready && rest() > 1 && ended().all(|pod| pod.is_well() == Some(true))).then(|| Statement {
+        section: Section::StillWorks,
+        topic: Topic::AllPods,
+        phrase: phrase!("The other {rest} listed pods are ready.", "列表中其余 {rest} 个 Pod 均已就绪。", rest = rest()),
+    })
+}

@@ -1,0 +1,159 @@
+//! A cascade of findings → an incident with its impact and its other possible causes.
+
+use std::collections::BTreeSet;
+
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_catalogue::schema::Tag;
+use porthole_model::cluster::Cluster;
+use porthole_model::identity::{Basis, WorkloadId};
+use porthole_model::object_ref::ObjectRef;
+
+use crate::candidate::Candidate;
+use crate::candidate::depth::Depth;
+use crate::command::complete::Completer;
+use crate::families::name_list::name_list;
+use crate::join::Cascade;
+use crate::rank::Rank;
+use crate::render::story::story;
+use crate::render::{Reasoned, impact};
+use crate::result::finding::{Confidence, Finding};
+use crate::result::incident::{Effect, Incident};
+
+/// One outage can fire hundreds of alerts.
+const MAX_REPORTED: usize = 3;
+
+/// Also returns the caller that the first sentence of the impact is about. `waiting` has the pods that are not scheduled, for no reason
+/// that the text shows.
+pub(super) fn incident(
+    reasoned: &Reasoned<'_>,
+    findings: &[Finding],
+    waiting: &BTreeSet<&ObjectRef>,
+    names: &[String],
+    (cascade, rank): &(Cascade, Rank),
+) -> Option<(Incident, Option<ObjectRef>)> {
+    let cluster = reasoned.input.cluster;
+    let root = findings.get(cascade.root)?;
+    let story_of = |at: usize| Some(story(reasoned.input, reasoned.candidates.get(at)?));
+    let completer = Completer::new(cluster, names, root);
+    let mut story = story_of(cascade.root)?;
+    let settle = std::mem::take(&mut story.settle);
+    story.alternatives = story.alternatives.iter().map(|sentence| completer.sentence(sentence)).collect();
+    // A message has no story of its own. What works despite its first effect still works.
+    let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());
+    if is_message {
+        story.still_works = cascade.effects.first().and_then(|at| story_of(*at)).unwrap_or_default().still_works;
+    }
+    let members: Vec<&Finding> = cascade.members().filter_map(|at| findings.get(at)).collect();
+    let (affected, first_caller) = impact::add(cluster, &reasoned.replicas, &members, &mut story);
+    if let Some(requests) = outermost_requests(cluster, &reasoned.candidates, cascade).and_then(story_of) {
+        story.hit.retain(|sentence| !requests.hit.contains(sentence));
+        story.hit.splice(..0, requests.hit);
+    }
+    let own: BTreeSet<&ObjectRef> = members.iter().flat_map(|member| member.objects()).filter(|id| waiting.contains(id)).collect();
+    if waiting.contains(&root.subject) && own.len() < waiting.len() {
+        let (n, known) = (waiting.len(), cluster.provenance.pods_of_sender.unwrap_or(cluster.pods.len()));
+        let all =
+            phrase!("{n} of the {known} listed pods are Pending.", "列出的 {known} 个 Pod 中有 {n} 个处于 Pending。", n = n, known = known);
+        story.hit.insert(0, all);
+    }
+    let reported = members.iter().skip(1).filter(|effect| effect.reported().is_some());
+    story.hit.extend(reported.take(MAX_REPORTED).map(|symptom| as_impact(symptom)));
+    // Use the risk of an effect if the root has none.
+    if story.at_risk.is_empty() {
+        story.at_risk = cascade.members().filter_map(story_of).map(|it| it.at_risk).find(|it| !it.is_empty()).unwrap_or_default();
+    }
+    let mut known: BTreeSet<Phrase> = story.alternatives.iter().cloned().collect();
+    for rival in reasoned.causes.rivals_of(cascade) {
+        let sentence = findings.get(rival.effect).zip(findings.get(rival.cause)).map(|(effect, rival)| other_cause(effect, rival));
+        story.alternatives.extend(sentence.filter(|it| known.insert(it.clone())));
+    }
+    let edges = cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at));
+    let caller = first_caller.filter(|(sentence, _)| story.hit.first() == Some(sentence)).map(|(_, caller)| caller);
+    let mut incident = Incident {
+        root: cascade.root,
+        effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.phrase() }).collect(),
+        severity: rank.severity,
+        confidence: if has_unproved_cause(reasoned, cascade) { root.confidence.min(Confidence::Likely) } else { root.confidence },
+        headline: root.title.clone(),
+        hit: story.hit,
+        affected,
+        still_works: story.still_works,
+        at_risk: story.at_risk,
+        alternatives: story.alternatives,
+        settle: if settle.is_empty() { root.next.clone() } else { completer.steps(&settle) },
+    };
+    let possible: Vec<&Effect> =
+        incident.effects.iter().filter(|effect| findings.get(effect.finding).is_some_and(Finding::is_possible_effect)).collect();
+    if let Some(because) = possible.first().map(|effect| effect.because.clone()) {
+        let victims: Vec<&Finding> = possible.iter().filter_map(|effect| findings.get(effect.finding)).collect();
+        add_possible_victims(&mut incident, root, &victims, &because);
+    }
+    Some((incident, caller))
+}
+
+/// Says that the reference to these effects is only usual, and adds the command that decides it.
+fn add_possible_victims(incident: &mut Incident, root: &Finding, victims: &[&Finding], because: &Phrase) {
+    let pods = victims.iter().flat_map(|victim| victim.objects()).filter(|id| id.kind == Kind::Pod);
+    let workloads: BTreeSet<WorkloadId<'_>> = pods.map(WorkloadId::of).collect();
+    let (n, names) = (workloads.len(), name_list(workloads.iter().map(|workload| workload.name())).phrase());
+    incident.confidence = Confidence::Possible;
+    incident.headline = phrase!(
+        "{title}; {n} other ‹workload fails|workloads fail› too",
+        "{title}；另有 {n} 个工作负载也出现故障",
+        title = root.title,
+        n = n
+    );
+    incident.hit.insert(
+        0,
+        phrase!("{names} may fail as a result: {because}.", "{names} 的故障可能由此引起：{because}。", names = names, because = because),
+    );
+    // A log shows the victim's own reason sooner than its description.
+    let steps = || victims.iter().flat_map(|victim| &victim.next).filter(|step| step.safe);
+    if let Some(step) = steps().find(|step| step.as_typed().verb == "logs").or_else(|| steps().next()) {
+        let place = if root.evidence.is_conclusive() { 0 } else { incident.settle.len().min(1) };
+        incident.settle.insert(place, step.clone());
+    }
+}
+
+/// An alert or a failed request as a sentence of the impact.
+pub(super) fn as_impact(symptom: &Finding) -> Phrase {
+    phrase!("{title}.", "{title}。", title = symptom.title)
+}
+
+/// Whether the text only suggests that the root explains one of its effects.
+pub(super) fn has_unproved_cause(reasoned: &Reasoned<'_>, cascade: &Cascade) -> bool {
+    // A fault that turns up while an unconfirmed cause is checked is real, but the text does not prove that it explains that cause.
+    let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());
+    let first_effect = cascade.effects.first().and_then(|at| reasoned.candidates.get(*at));
+    let is_unproved = is_message && first_effect.is_some_and(|it| it.depth == Depth::Cause && it.confidence < Confidence::Certain);
+    is_unproved || cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at)).any(|edge| edge.basis != Basis::Proved)
+}
+
+/// The member that counts the requests of users: no other member with failing requests calls it.
+fn outermost_requests(cluster: &Cluster, candidates: &[Candidate], cascade: &Cascade) -> Option<usize> {
+    let counting =
+        || cascade.members().filter_map(|at| Some((at, candidates.get(at)?))).filter(|(_, member)| member.has_tag(Tag::FailsRequests));
+    let called: BTreeSet<_> =
+        counting().flat_map(|(_, member)| member.call.iter().flat_map(|call| &call.to).filter(|id| **id != member.subject)).collect();
+    let is_called =
+        |member: &Candidate| cluster.graph.services_behind(cluster, &member.subject).iter().any(|service| called.contains(service));
+    counting().max_by_key(|(_, member)| !is_called(member)).map(|(at, _)| at)
+}
+
+/// Another possible cause of an effect, and the command to find out.
+fn other_cause(effect: &Finding, rival: &Finding) -> Phrase {
+    let also = phrase!(
+        "{effect}. Another possible cause: {rival}.",
+        "{effect}。另一个可能的原因：{rival}。",
+        effect = effect.title,
+        rival = rival.title
+    );
+    match rival.next.iter().chain(&effect.next).find(|step| step.safe) {
+        Some(step) => {
+            phrase!("{also} To check, run `{command}`.", "{also}执行 `{command}` 来确认。", also = also, command = step.command)
+        }
+        None => also,
+    }
+}

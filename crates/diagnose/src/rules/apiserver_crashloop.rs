@@ -1,0 +1,26 @@
+//! A kube-apiserver pod is not ready.
+
+use porthole_model::component::Role;
+
+use crate::families::static_pod;
+use crate::prelude::*;
+use crate::texts::rules_apiserver_crashloop as texts;
+
+pub(super) const RULE: Rule = Rule {
+    summary: texts::summary(),
+    needs: "kubectl get pods -n kube-system",
+    depth: Depth::State,
+    phases: &[Phase::Run],
+    site: &[Site::ApiServer],
+    tags: &[Tag::BlocksApi],
+    check,
+    explains: &[
+        Consequence::new("apiserver-down", crate::families::consequences::no_server),
+        Consequence::new("apiserver-unavailable", crate::families::consequences::no_server),
+    ],
+    ..Rule::DEFAULT
+};
+
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    static_pod::not_ready(input, Role::ApiServer, |left| if left == 0 { say!(why_no_other) } else { say!(why_requests_api, left) })
+}

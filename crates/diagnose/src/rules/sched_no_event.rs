@@ -1,0 +1,127 @@
+//! Pods have been Pending for minutes, and no event or condition in the text says why.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use porthole_model::query::node_fit::untolerated;
+use porthole_model::query::pods::pod_line;
+use porthole_model::query::storage;
+use porthole_model::query::workload::workload_of;
+use porthole_model::scope::Listing;
+
+use crate::families::name_list::name_list;
+use crate::prelude::*;
+use crate::texts::rules_sched_no_event as texts;
+
+pub(super) const RULE: Rule = Rule {
+    summary: texts::summary(),
+    needs: "kubectl get pods",
+    depth: Depth::State,
+    phases: &[Phase::Schedule],
+    site: &[Site::Scheduler],
+    check,
+    explains: &[Consequence::new("coredns-not-ready", |input, cause, effect| {
+        (no_nodes(input).is_some() && cause.is_about(&effect.subject)).then(|| say!(dns_has_no_node))
+    })],
+    ..Rule::DEFAULT
+};
+
+fn check(input: &Input<'_>) -> Vec<Candidate> {
+    let mut by_namespace: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
+    for group in &input.waiting.unexplained {
+        for pod in group.pods().filter(|pod| old(input, pod) || input.has_victim(pod)) {
+            by_namespace.entry(pod.id.namespace.as_deref()).or_default().push(pod);
+        }
+    }
+    for pods in by_namespace.values_mut() {
+        // The others may be waiting for it.
+        pods.order_by_key(|pod| !pod.is_data_store());
+    }
+    by_namespace.into_values().filter_map(|pods| Some(with_taint(input, finding(input, &pods)?))).collect()
+}
+
+/// Names the likely reason if a complete list of nodes shows a taint on each. A row does not show the pod's tolerations.
+fn with_taint(cluster: &Cluster, mut found: Candidate) -> Candidate {
+    let Some(pod) = cluster.pods.get(&found.subject) else { return found };
+    let is_listed = cluster.scope.covering(&Kind::Node, None).is_some();
+    if !is_listed || cluster.nodes.values().any(|node| untolerated(pod, node).is_empty() || node.is_ready() == Some(false)) {
+        return found;
+    }
+    let Some(node) = cluster.nodes.values().next() else { return found };
+    let blocking = untolerated(pod, node);
+    let Some(seen) = node.taints.iter().flatten().find(|seen| blocking.contains(&seen.value.as_str())) else { return found };
+    found.title = say!(title_all_tainted, name = pod.id.name);
+    found.why = say!(why_all_tainted, node = node.id.name, taint = seen.value);
+    found.fix = say!(fix_all_tainted);
+    found.confidence = Confidence::Likely;
+    found.evidence.add_second(seen.span, say!(note_taint));
+    found
+}
+
+/// A working scheduler handles a pod within seconds; images and volumes come later.
+const GRACE_SECS: i64 = 300;
+
+/// Whether the pod has waited long enough for a scheduler, or there is no node at all. A pod of unknown age counts as old.
+fn old(cluster: &Cluster, pod: &Pod) -> bool {
+    pod.age_secs.as_ref().is_none_or(|it| it.value >= GRACE_SECS) || no_nodes(cluster).is_some()
+}
+
+/// The list of nodes that came back empty.
+fn no_nodes(cluster: &Cluster) -> Option<&Listing> {
+    cluster.scope.covering(&Kind::Node, None).filter(|list| list.objects == 0 && cluster.nodes.is_empty())
+}
+
+/// If this many workloads have waiting pods, the finding is about the cluster.
+const MANY_WORKLOADS: usize = 10;
+
+fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
+    let (first, rest) = pods.split_first()?;
+    let name = first.id.name.as_str();
+    let namespace = first.id.namespace.as_deref();
+    let mut evidence = Proof::new(pod_line(first), say!(note_pending_since));
+    for pod in rest.iter().take(4) {
+        evidence = evidence.and(pod_line(pod), Wording::Empty);
+    }
+    let claims: Vec<_> = storage::pending_claims(cluster).into_iter().filter(|it| it.id.namespace.as_deref() == namespace).collect();
+    let workloads: BTreeSet<String> = pods.iter().map(|pod| workload_of(pod)).collect();
+    let of_cluster = workloads.len() >= MANY_WORKLOADS || no_nodes(cluster).is_some();
+    let why = if let Some(list) = no_nodes(cluster) {
+        evidence = evidence.and(list.span, say!(note_node_list)).led_by(list.span);
+        say!(why_cluster_no)
+    } else if let Some(claim) = claims.first() {
+        evidence = evidence.and(storage::state_line(claim), say!(note_pvc_same));
+        say!(why_pod_not_same, claim = claim.id.name)
+    } else if !cluster.nodes.is_empty() && cluster.nodes.values().all(|node| node.is_ready() == Some(false)) {
+        say!(why_no_node)
+    } else {
+        say!(why_pod_not_scheduler)
+    };
+    Some(
+        Candidate::with_severity(
+            if no_nodes(cluster).is_some() { Severity::Critical } else { Severity::Warning },
+            if no_nodes(cluster).is_some() {
+                say!(title_pods_pending, n = pods.len())
+            } else if rest.is_empty() {
+                say!(title_still_pending, name)
+            } else {
+                say!(title_pods_still, n = pods.len(), which = name_list(workloads.iter().map(String::as_str)))
+            },
+        )
+        .about(&if of_cluster { ObjectRef::cluster() } else { first.id.clone() })
+        .also(pods.iter().map(|pod| pod.id.clone()).filter(|id| of_cluster || *id != first.id).collect())
+        .why(why)
+        .fix(if no_nodes(cluster).is_some() { say!(fix_join_node) } else { say!(fix_fix_problem) })
+        .steps(if no_nodes(cluster).is_some() {
+            vec![command!("kubectl get nodes,csr").suggest(say!(shows_node_joined))]
+        } else {
+            vec![
+                command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name).suggest(say!(shows_scheduler_reason)),
+                if cluster.nodes.is_empty() {
+                    command!("kubectl get nodes").suggest(say!(shows_any_node))
+                } else {
+                    command!("kubectl get pods -n kube-system -l component=kube-scheduler").suggest(say!(shows_scheduler_running))
+                },
+            ]
+        })
+        .proof(evidence),
+    )
+}

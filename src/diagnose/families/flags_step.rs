@@ -1,9 +1,0 @@
-//! The command that shows the flags of a control-plane pod.
-
-use crate::diagnose::prelude::*;
-use crate::diagnose::texts::families_flags_step as texts;
-
-/// `kubectl describe` of a control-plane pod, for its flags.
-pub fn describe(pod: &Pod) -> Suggestion {
-    Command::describe("pod", &pod.id).suggest(say!(shows))
-}
