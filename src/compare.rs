@@ -14,10 +14,10 @@ mod words;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_session::report::Report;
 
 use crate::compare::comparison::{Comparison, KnownBy, SameCluster, Trend};
 use crate::compare::side::Side;
-use crate::report::Report;
 
 /// Compares two reports. The second report's source ids must continue after the first's, so that every span identifies one text. If the
 /// texts do not show which is older, the first is assumed to be, or the second if `turned` is set.

@@ -1,4 +1,4 @@
-//! [`Report`](crate::report::Report) → [`Scene`](scene::Scene): geometry only. The same report and request always give the same picture.
+//! [`Report`](porthole_session::report::Report) → [`Scene`](scene::Scene): geometry only. The same report and request always give the same picture.
 //!
 //! The diagram and the timeline are each a [`Scene`](scene::Scene): parts with an identity, a health,
 //! and typed captions that the painter translates. Captions are measured in the longer of the two languages, so that switching the language
@@ -25,9 +25,10 @@ pub mod timeline;
 pub(crate) mod traffic;
 pub(crate) mod workloads;
 
+use porthole_session::report::Report;
+
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::Scene;
-use crate::report::Report;
 
 /// Draws the requested picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {

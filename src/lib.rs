@@ -47,15 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod report; // the result of one analysis
-
-#[doc(hidden)]
-pub mod collect; // builds the kubectl commands that collect from a live cluster
-
-#[doc(hidden)]
-pub mod session; // holds the inputs and runs the stages above
-
-#[doc(hidden)]
 pub mod explain; // explains objects, components, flags and terms
 
 #[doc(hidden)]
@@ -89,10 +80,6 @@ pub use crate::export::line::{Line, Quote};
 #[doc(inline)]
 pub use crate::export::markdown::markdown;
 #[doc(inline)]
-pub use crate::report::Report;
-#[doc(inline)]
-pub use crate::session::Session;
-#[doc(inline)]
 pub use porthole_base::i18n::{Lang, Phrase};
 #[doc(inline)]
 pub use porthole_base::kind::Kind;
@@ -110,3 +97,7 @@ pub use porthole_diagnose::result::incident::{Effect, Incident};
 pub use porthole_diagnose::result::verdict::Verdict;
 #[doc(inline)]
 pub use porthole_model::object_ref::ObjectRef;
+#[doc(inline)]
+pub use porthole_session::Session;
+#[doc(inline)]
+pub use porthole_session::report::Report;

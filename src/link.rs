@@ -25,10 +25,10 @@ use porthole_read::ingest::link_format::Payload;
 use porthole_redact::MASK;
 use porthole_redact::aliases::{AliasKind, Replacement};
 use porthole_redact::hit::totals;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::link::draft::Draft;
-use crate::report::Report;
-use crate::session::Session;
 
 /// The URL length that chats and issue trackers preserve. RFC 9110, section 4.1, recommends supporting at least 8,000 octets.
 pub const COMFORTABLE: usize = 8_000;

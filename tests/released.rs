@@ -8,7 +8,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
-use porthole::session::Session;
 use porthole::teach::drill::Drill;
 use porthole::ui::saved::session_file;
 use porthole_base::i18n::{Lang, Phrase};
@@ -17,6 +16,7 @@ use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::rules::RULES;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::parse::correction::Correction;
+use porthole_session::Session;
 use serde_json::{Map, Value, json};
 
 mod calls;

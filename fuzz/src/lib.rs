@@ -2,7 +2,6 @@
 
 use std::io::Read;
 
-use porthole::session::Session;
 use porthole_base::span::{SourceId, Span};
 use porthole_diagnose::diagnose;
 use porthole_model::build::Builder;
@@ -11,6 +10,7 @@ use porthole_read::ingest::window::Window;
 use porthole_read::parse::format::{Context, Sink};
 use porthole_read::parse::reader::{Read as Block, read};
 use porthole_read::parse::record::Record;
+use porthole_session::Session;
 
 /// The costly checks run on one input in this many, chosen by its length, so that an input always gets the same checks.
 const COSTLY_EVERY: usize = 16;

@@ -14,9 +14,8 @@ use porthole_diagnose::result::finding::Evidence;
 use porthole_model::cluster::Cluster;
 use porthole_model::failed_read::FailedRead;
 use porthole_model::object_ref::ObjectRef;
-
-use crate::report::outputs::Outputs;
-use crate::report::{ANSWER, Report, SourceReport};
+use porthole_session::report::outputs::Outputs;
+use porthole_session::report::{ANSWER, Report, SourceReport};
 
 /// The state of the diagnosis across the pastes of one session.
 #[derive(Default)]

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
+use porthole_session::report::Report;
 
 use crate::compare::comparison::SameCluster;
-use crate::report::Report;
 
 /// A cluster with its diagnosis.
 pub(super) type Judged<'a> = (&'a Cluster, &'a Diagnosis);

@@ -15,9 +15,9 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods as queries;
 use porthole_model::scope::{Listing, Reach};
+use porthole_session::report::{BlockReport, SourceReport};
 
 use crate::compare::kin::Judged;
-use crate::report::{BlockReport, SourceReport};
 
 /// Kind, namespace and name of an object.
 pub(super) type Key<'a> = (&'a Kind, Option<&'a str>, String);

@@ -5,10 +5,10 @@ use porthole_base::kind::Kind;
 use porthole_diagnose::recovery::matcher::Matcher;
 use porthole_diagnose::result::finding::{Evidence, Finding, Severity};
 use porthole_model::object_ref::ObjectRef;
+use porthole_session::report::BlockReport;
 
 use crate::compare::side::{AnyObject, Side};
 use crate::compare::words;
-use crate::report::BlockReport;
 
 pub(super) struct Troubles<'a> {
     side: &'a Side<'a>,

@@ -8,8 +8,7 @@ use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::topology::Presence;
-
-use crate::report::Report;
+use porthole_session::report::Report;
 
 /// The objects that match every word of a query, in order.
 ///

@@ -19,9 +19,8 @@ use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_status};
+use porthole_session::report::Report;
 use serde::{Deserialize, Serialize};
-
-use crate::report::Report;
 
 /// Related items under a title.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

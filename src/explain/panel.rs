@@ -23,11 +23,11 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::text;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::is_excerpt;
 
 use crate::explain::explanation::Explanation;
 use crate::explain::panel::draft::Draft;
-use crate::report::Report;
-use crate::report::excerpt::is_excerpt;
 
 /// Explains a part of a report. A part that the report does not have is explained as unknown.
 pub fn explain(report: &Report, part: &PartId) -> Explanation {

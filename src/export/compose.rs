@@ -24,6 +24,9 @@ use porthole_diagnose::views::chain_steps;
 use porthole_model::change::Change;
 use porthole_model::cluster::Cluster;
 use porthole_model::products;
+use porthole_session::report::excerpt::{Totals, is_excerpt};
+use porthole_session::report::is_complaint;
+use porthole_session::report::{Report, stop_notices};
 
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
@@ -34,9 +37,6 @@ use crate::export::line::Quote;
 use crate::export::next_step::{Case, NextStep};
 use crate::export::short::confidence_label;
 use crate::export::words;
-use crate::report::excerpt::{Totals, is_excerpt};
-use crate::report::is_complaint;
-use crate::report::{Report, stop_notices};
 
 /// Quoted lines for one finding of an incident.
 const MAX_QUOTES: usize = 6;

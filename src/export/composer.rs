@@ -8,14 +8,14 @@ use porthole_base::span::Span;
 use porthole_diagnose::render::quote::shorten_quote;
 use porthole_diagnose::result::finding::{Finding, Place, Step};
 use porthole_diagnose::views::search::Search;
+use porthole_session::report::SourceReport;
+use porthole_session::report::outputs::Outputs;
 
 use crate::export::clean::printable;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::export::words;
-use crate::report::SourceReport;
-use crate::report::outputs::Outputs;
 
 /// Longest quoted line: a wide table fits, a log line of JSON is shortened.
 pub(super) const MAX_QUOTED_CHARS: usize = 300;

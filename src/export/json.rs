@@ -14,6 +14,8 @@ use porthole_diagnose::views::search::Search;
 use porthole_model::change::Change;
 use porthole_model::cluster::{Cluster, Inference};
 use porthole_model::object_ref::ObjectRef;
+use porthole_session::report::outputs::Outputs;
+use porthole_session::report::{BlockReport, Report, SourceReport, stop_notices};
 
 use crate::export::counts::{NodeCounts, objects_by_kind, pods_by_status};
 use crate::export::diff::hunks;
@@ -25,8 +27,6 @@ use crate::export::json::schema::{
 use crate::export::line::Quote;
 use crate::export::next_step::{Case, NextStep};
 use crate::export::words::{confidence_id, severity_id};
-use crate::report::outputs::Outputs;
-use crate::report::{BlockReport, Report, SourceReport, stop_notices};
 
 /// The JSON Schema of the JSON report. A test compares it with the types.
 pub const REPORT_SCHEMA: &str = include_str!("json/report.schema.json");

@@ -16,9 +16,9 @@ use porthole_diagnose::result::marks::Leads;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::glance;
 use porthole_diagnose::views::search::{Search, only_finds_name};
+use porthole_session::report::outputs::Outputs;
 
 use crate::export::answer::{Answer, Subject};
-use crate::report::outputs::Outputs;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NextStep<'a> {

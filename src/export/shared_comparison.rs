@@ -4,6 +4,8 @@ use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
 use porthole_base::text;
 use porthole_read::ingest::link_format::Payload;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::compare::compare;
 use crate::export::compared::compose_comparison;
@@ -11,8 +13,6 @@ use crate::export::document::Block;
 use crate::export::markdown::markdown;
 use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::Contents;
-use crate::report::Report;
-use crate::session::Session;
 
 /// The lines of the notes that hold the second side, as a link's payload, and the user's choice of the order. Earlier releases skip them.
 const SECOND_SIDE: &str = "\ncompared\t";

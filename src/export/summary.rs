@@ -7,6 +7,8 @@ use porthole_diagnose::recovery::PastIncident;
 use porthole_diagnose::result::finding::{Finding, Place, Step, node_in_words};
 use porthole_diagnose::views::search::Search;
 use porthole_diagnose::views::{alike, glance};
+use porthole_session::report::outputs::Outputs;
+use porthole_session::report::{Report, stop_notices};
 
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
@@ -16,8 +18,6 @@ use crate::export::past_incident::sections;
 use crate::export::proof::proofs;
 use crate::export::short::{ShortAnswer, confidence_label};
 use crate::export::words;
-use crate::report::outputs::Outputs;
-use crate::report::{Report, stop_notices};
 
 /// Longer lines are truncated.
 const MAX_LINE_CHARS: usize = 300;

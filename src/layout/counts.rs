@@ -1,8 +1,9 @@
 //! Removes from the scene of an excerpt the counts that would differ from the sender's.
 
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::{Totals, is_excerpt};
+
 use crate::layout::scene::{Caption, Scene, Shape};
-use crate::report::Report;
-use crate::report::excerpt::{Totals, is_excerpt};
 
 pub(super) fn without_partial_counts(report: &Report, mut scene: Scene) -> Scene {
     if !is_excerpt(&report.sources) {

@@ -36,6 +36,7 @@ use porthole_base::order::{Set, SharedSort};
 use porthole_base::phrase;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 use serde::{Deserialize, Serialize};
 
 use crate::layout::canvas::Canvas;
@@ -52,7 +53,6 @@ use crate::layout::health::{Ranked, StateCache};
 use crate::layout::natural::compare_names;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::{Caption, Scene, Shape};
-use crate::report::Report;
 
 /// The minimum layout width, in CSS pixels.
 const MIN_WIDTH: u32 = 300;

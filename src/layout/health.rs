@@ -12,11 +12,11 @@ use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::topology::Presence;
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::is_excerpt;
 
 use crate::layout::health::states::{PodState, PodStates};
 use crate::layout::scene::{Caption, Health};
-use crate::report::Report;
-use crate::report::excerpt::is_excerpt;
 
 /// A report with its findings indexed by object, because pictures look up every pod.
 #[derive(Debug)]

@@ -4,9 +4,9 @@ use porthole_base::kind::Kind;
 use porthole_model::cluster::Other;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
+use porthole_session::report::Report;
 
 use crate::layout::scene::Health;
-use crate::report::Report;
 
 /// An object, if the text shows it.
 pub(crate) fn find_object<'a>(report: &'a Report, kind: Kind, namespace: Option<&str>, name: &str) -> Option<&'a Other> {

@@ -9,13 +9,13 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 use serde::{Deserialize, Serialize};
 
 use crate::layout::health::Ranked;
 use crate::layout::scene::Health;
 use crate::layout::table::cells::{Item, columns, item, items, kinds};
 use crate::layout::table::sort::Key;
-use crate::report::Report;
 
 /// Maximum number of rows in one response.
 const MAX_ROWS: u32 = 400;

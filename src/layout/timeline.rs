@@ -10,6 +10,7 @@ pub mod strip;
 use porthole_base::time::Stamp;
 use porthole_model::moment::newest_time;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use crate::layout::canvas::{Canvas, MARGIN};
 use crate::layout::card::Card;
@@ -19,7 +20,6 @@ use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Fineness, Scene, Shape};
 use crate::layout::timeline::axis::{Axis, DAY, WIDTH};
 use crate::layout::timeline::lanes::Lane;
-use crate::report::Report;
 
 /// Room for the names.
 pub const NAMES: f32 = 262.0;

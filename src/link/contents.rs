@@ -5,11 +5,11 @@ use porthole_model::remarks::unknown_context_remark;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_read::parse::message::NOT_COLLECTED;
+use porthole_session::report::{Report, stop_notices};
 
 use crate::link::draft::Draft;
 use crate::link::excerpt::{Choice, Extent, Filter, Visit, excerpt_of};
 use crate::link::notes::Notes;
-use crate::report::{Report, stop_notices};
 
 /// The name of the input that holds the texts of an opened payload.
 pub const NAME: &str = "shared";

@@ -13,6 +13,8 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 use porthole_redact::masks::Masks;
+use porthole_session::Session;
+use porthole_session::report::Report;
 use serde::{Deserialize, Serialize};
 
 use crate::link::excerpt::{is_prompt, is_received};
@@ -20,8 +22,6 @@ use crate::link::notes::note_line;
 use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::LOG_CONTEXT;
 use crate::link::redacted::Redacted;
-use crate::report::Report;
-use crate::session::Session;
 
 pub const MAX_NOTE_CHARS: usize = 280;
 /// Masks and pseudonyms can make a note longer than it was typed.

@@ -2,11 +2,11 @@
 
 use porthole_base::span::Span;
 use porthole_read::ingest::link_format::Payload;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::link::contents::{NAME, PREFIX};
 use crate::link::notes::Notes;
-use crate::report::Report;
-use crate::session::Session;
 
 /// The index of a source in the sender's report, and the number of a line.
 pub(super) type Place = (u32, u32);

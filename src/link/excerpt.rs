@@ -12,6 +12,7 @@ use std::borrow::Cow;
 use porthole_base::scan;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_read::parse::formats::alerts::ALERTS;
+use porthole_session::report::{BlockReport, Report, SourceReport};
 
 use crate::link::contents::PREFIX;
 use crate::link::draft::Place;
@@ -21,7 +22,6 @@ use crate::link::excerpt::objects::Objects;
 use crate::link::excerpt::plain::Plain;
 use crate::link::excerpt::spread::Spread;
 use crate::link::reduce::quotes::Wanted;
-use crate::report::{BlockReport, Report, SourceReport};
 
 /// Receives a source index, a line number and the text of that line.
 pub(crate) type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;

@@ -8,8 +8,7 @@ use porthole_diagnose::facts::api_fields::{Shape, every_field};
 use porthole_model::cluster::Cluster;
 use porthole_model::spec::Node;
 use porthole_redact::personal::private_values;
-
-use crate::report::Report;
+use porthole_session::report::Report;
 
 static TABLE: LazyLock<Table> = LazyLock::new(|| Table::parse(include_str!("facts.txt")));
 

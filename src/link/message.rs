@@ -4,9 +4,9 @@ mod escapes;
 
 use porthole_read::ingest::link_format::MARK;
 use porthole_read::ingest::link_format::wrapped::{DRILL, declared_length};
+use porthole_session::preview::{Output, begins_like_output, declares_objects};
 
 use self::escapes::ESCAPES;
-use crate::session::preview::{Output, begins_like_output, declares_objects};
 
 const IN_LINK: &str = "#d=";
 

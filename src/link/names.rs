@@ -14,11 +14,11 @@ use porthole_model::products;
 use porthole_model::spec::Node;
 use porthole_read::parse::cell::is_name;
 use porthole_redact::aliases::{Aliases, HideOptions, Names};
+use porthole_session::report::Report;
 
 use crate::link::facts::field_type;
 use crate::link::quotes::Quote;
 use crate::link::redacted::commands::hosts_in;
-use crate::report::Report;
 
 /// Registries that everyone uses.
 const PUBLIC: [&str; 14] = [

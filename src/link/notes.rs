@@ -7,9 +7,9 @@ use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::mask_text;
+use porthole_session::report::Report;
 
 use crate::link::excerpt::Moved;
-use crate::report::Report;
 
 /// The user's choices that are shared with the texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -15,6 +15,9 @@ use porthole_model::unjudged::UnjudgedKind;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_redact::aliases::Replacement;
+use porthole_session::Session;
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::Totals;
 
 use crate::link::contents::draft_of;
 use crate::link::draft::Draft;
@@ -27,9 +30,6 @@ use crate::link::reduce::incidents::{Subject, fits_chat, reduce_to};
 use crate::link::reduce::quotes::{Wanted, without_needless};
 use crate::link::reduce::withheld::with_details_withheld;
 use crate::link::story::{self, Sentences};
-use crate::report::Report;
-use crate::report::excerpt::Totals;
-use crate::session::Session;
 
 /// A longer input is never the starting point as a whole, because the search could not remove what its answer does not need.
 const MAX_LINES_TRIED_WHOLE: u64 = 2_000;

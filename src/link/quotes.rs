@@ -14,6 +14,7 @@ use porthole_base::shell::{self, Token};
 use porthole_base::strings::{LEFT_OUT, MASK, is_generated};
 use porthole_base::{phrase, text};
 use porthole_redact::replace_ranges;
+use porthole_session::report::excerpt::FILTER;
 use serde::{Deserialize, Serialize};
 
 use crate::link::excerpt::is_prompt;
@@ -21,7 +22,6 @@ use crate::link::facts::Facts;
 use crate::link::reduce::Edit;
 use crate::link::reduce::objects::owners;
 use crate::link::reduce::outline::Outline;
-use crate::report::excerpt::FILTER;
 
 /// One row of the list that the sender reviews. Repeats that differ only in their time or their pod are one row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,11 +11,11 @@ use std::borrow::Cow;
 use porthole_base::span::Span;
 use porthole_redact::mask_text;
 use porthole_redact::masks::Masks;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::link::excerpt::{Filter, Visit};
 use crate::link::redacted::reduction::Reduction;
-use crate::report::Report;
-use crate::session::Session;
 
 /// A report and its text. Lines keep their numbers, and are reduced as they are read.
 pub struct Redacted<'a> {

@@ -16,10 +16,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use porthole_read::ingest::link_format::Payload;
+use porthole_session::report::Report;
 
 use crate::link::draft::Draft;
 use crate::link::reduce::outline::{Edits, Marks, Outline};
-use crate::report::Report;
 
 /// How many lines one refinement may analyse in all.
 const MAX_REFINED_LINES: usize = 400_000;

@@ -9,9 +9,8 @@ use porthole_diagnose::views::moments;
 use porthole_model::cluster::Cluster;
 use porthole_model::graph::State;
 use porthole_model::spec::Node;
-
-use crate::report::Report;
-use crate::report::outputs::Outputs;
+use porthole_session::report::Report;
+use porthole_session::report::outputs::Outputs;
 
 /// Further sentences that a report must give.
 pub type Sentences<'a> = dyn Fn(&Report) -> Vec<String> + 'a;

@@ -32,7 +32,7 @@ fn only_the_terminal_program_touches_the_machine() {
     let mut violations = Vec::new();
     for source in sources("src").iter().filter(|it| !it.path.starts_with("src/bin/porthole")) {
         // The files of a bundle are read on several threads; the report does not depend on their number.
-        for name in machine.into_iter().filter(|name| (*name, source.path.as_str()) != ("std::thread", "src/session/workers.rs")) {
+        for name in machine.into_iter().filter(|name| (*name, source.path.as_str()) != ("std::thread", "crates/session/src/workers.rs")) {
             for (at, _) in source.code.match_indices(name) {
                 violations.push(format!("{}:{}: `{name}`", source.path, source.line(at)));
             }

@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-use porthole::session::Session;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole_diagnose::command::read_back::is_read;
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_session::Session;
 
 use crate::support::fixture::Cases;
 use crate::support::rule_inputs::rule_inputs;

@@ -1,7 +1,7 @@
 //! Harmless lines in a dump or bundle that look like faults. Each test also has a similar input that is a real fault.
 
 use porthole::Verdict::{Fault, Healthy, NothingJudged};
-use porthole::session::Session;
+use porthole_session::Session;
 use serde_json::{Value, json};
 
 /// The ids of the incidents' roots.

@@ -9,8 +9,6 @@ use porthole::export::compared::compose_comparison;
 use porthole::export::line::Line;
 use porthole::export::text::text;
 use porthole::layout::scene::Scene;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::protocol::{decode, encode};
 use porthole::ui::worker::report_summary::ReportSummary;
@@ -19,6 +17,8 @@ use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_session::Session;
+use porthole_session::report::Report;
 use proptest::prelude::*;
 
 use crate::support::fixture::Cases;

@@ -8,9 +8,9 @@ use std::path::PathBuf;
 use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
 use porthole::export::line::Line;
-use porthole::session::Session;
 use porthole_base::i18n::Lang;
 use porthole_catalogue::anchor;
+use porthole_session::Session;
 
 use crate::support::catalogue::areas;
 use crate::support::fixture::fixture;

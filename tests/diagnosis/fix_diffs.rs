@@ -7,10 +7,10 @@ use porthole::export::json::json;
 use porthole::export::line::Line;
 use porthole::export::markdown::markdown;
 use porthole::export::text::text;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
+use porthole_session::Session;
+use porthole_session::report::Report;
 use serde_json::json as value;
 
 use crate::support::fixture::fixture;

@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_diagnose::result::finding::Severity;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::support::fixture::Cases;
 

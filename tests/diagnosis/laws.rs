@@ -31,10 +31,10 @@ mod unknown_programs;
 mod unread;
 mod witnesses;
 
-use porthole::session::Session;
 use porthole_base::kind::Kind;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::verdict::Verdict;
+use porthole_session::Session;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::strategy::ValueTree;

@@ -2,9 +2,9 @@
 
 use std::io::Read;
 
-use porthole::session::Session;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Finding;
+use porthole_session::Session;
 
 fn recording(name: &str) -> String {
     let mut text = String::new();

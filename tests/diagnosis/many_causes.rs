@@ -1,6 +1,6 @@
 //! In a large outage, each cause must still find its own effects.
 
-use porthole::session::Session;
+use porthole_session::Session;
 
 fn failing_application(name: &str) -> String {
     let pod = format!("{name}-64bcc87bdc-2mh4d");

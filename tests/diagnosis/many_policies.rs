@@ -1,6 +1,6 @@
 //! Many policies on one label are indexed by their peers. They must block the same calls as a few, which are compared one by one.
 
-use porthole::session::Session;
+use porthole_session::Session;
 
 fn application(name: &str) -> String {
     format!(

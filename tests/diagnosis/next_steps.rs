@@ -5,7 +5,6 @@ use porthole::export::compose::summary::summary;
 use porthole::export::document::Block;
 use porthole::export::json::json;
 use porthole::export::line::Line;
-use porthole::report::outputs::Outputs;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
@@ -13,6 +12,7 @@ use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Confidence;
 use porthole_diagnose::views::glance::next_steps;
+use porthole_session::report::outputs::Outputs;
 
 use crate::support::session;
 

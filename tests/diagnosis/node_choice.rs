@@ -1,7 +1,7 @@
 //! The nodes that the selector and the affinity of a pod allow.
 
-use porthole::session::Session;
 use porthole_model::query::node_choice::NodeChoice;
+use porthole_session::Session;
 
 fn matching_nodes(selector: &str, terms: &str) -> String {
     let node = |(name, labels)| {

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use porthole::session::Session;
+use porthole_session::Session;
 
 const REQUESTS: u32 = 10_000;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use porthole::session::Session;
 use porthole_catalogue::entries::entry;
 use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_diagnose::rules::RULES;
+use porthole_session::Session;
 
 use crate::support::fixture::{fixture, is_recording, record, verdict};
 use crate::support::parallel;

@@ -1,8 +1,8 @@
 //! Where in a cluster the fault of a single line happens.
 
-use porthole::session::Session;
 use porthole_catalogue::schema::Site;
 use porthole_diagnose::views::site::{Whereabouts, whereabouts};
+use porthole_session::Session;
 
 const PASTES: &[(&str, Site, Option<Site>)] = &[
     (

@@ -1,8 +1,8 @@
 //! The verdict and the first line of the answer, for the small pastes in `tests/diagnosis/verdicts.txt`.
 
-use porthole::session::Session;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::verdict::Verdict;
+use porthole_session::Session;
 
 use crate::support::fixture::Cases;
 

@@ -2,8 +2,8 @@
 
 use porthole::layout::diagram::level::Level;
 use porthole::layout::diagram::{DiagramCache, DiagramRequest, draw, draw_cached};
-use porthole::session::Session;
 use porthole::teach::examples::EXAMPLES;
+use porthole_session::Session;
 
 #[test]
 fn earlier_diagrams_leave_no_trace_in_later_ones() {

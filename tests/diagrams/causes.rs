@@ -3,8 +3,8 @@
 use porthole::export::captions::caption_text;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Health, Part, Scene, Shape};
-use porthole::report::Report;
 use porthole_base::i18n::Lang;
+use porthole_session::report::Report;
 
 use super::application::words;
 use crate::support::{parallel, read};

@@ -5,9 +5,9 @@ use std::path::Path;
 use porthole::export::picture::poster::Poster;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
-use porthole::report::Report;
 use porthole_base::i18n::Lang;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use super::drawn::invariants::check_diagram;
 use super::drawn::many::many;

@@ -3,8 +3,8 @@
 use porthole::explain::incident::selection::groups_about;
 use porthole::explain::incident::{Form, Group, Item, State, picture};
 use porthole::explain::panel::explain;
-use porthole::session::Session;
 use porthole_model::part::PartId;
+use porthole_session::Session;
 
 use crate::support::parallel;
 use crate::support::read;

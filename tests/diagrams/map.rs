@@ -8,10 +8,10 @@ use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::geometry::Point;
 use porthole::layout::scene::face::Symbol;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
-use porthole::report::Report;
 use porthole::teach::examples::PREVIEW;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use super::drawn::invariants::check_diagram;
 use crate::support::{corpus, read, session};

@@ -9,7 +9,6 @@ use porthole::export::picture::simulated::simulated;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::scene::face::{Format, Symbol};
 use porthole::layout::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};
-use porthole::report::Report;
 use porthole::whatif::failure::{Failure, What};
 use porthole::whatif::{Fate, course};
 use porthole_base::kind::Kind;
@@ -18,6 +17,7 @@ use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::calls::references;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use super::drawn::invariants::check_diagram;
 use crate::support::fixture::fixture;

@@ -4,10 +4,10 @@ use std::io::Read;
 use std::path::Path;
 
 use porthole::layout::timeline::strip::times;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::views::moments::of_open;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::support::fixture::Cases;
 

@@ -5,9 +5,9 @@ use porthole::layout::diagram::connections::draw as draw_connections;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::geometry::Rect;
 use porthole::layout::scene::{Health, Scene, Shape};
-use porthole::report::Report;
 use porthole_base::i18n::Lang;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use super::drawn::edges::line_faults;
 use super::drawn::invariants::check_diagram;

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use porthole::layout::edge_purpose::EdgePurpose;
 use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene};
-use porthole::report::Report;
 use porthole_base::kind::Kind;
 use porthole_model::part::PartId;
 use porthole_model::scope::Scope;
 use porthole_model::topology::{EtcdLayout, Topology};
+use porthole_session::report::Report;
 
 use super::drawn::clusters;
 use super::drawn::invariants::check_diagram;

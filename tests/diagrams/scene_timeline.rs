@@ -5,7 +5,6 @@ use porthole::layout::geometry::Rect;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::scene::{Caption, Health, Part, Scene, Shape};
-use porthole::report::Report;
 use porthole::ui::route::{parse_part, part_word};
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
@@ -14,6 +13,7 @@ use porthole_model::event::Event;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::{Pod, Restarts};
+use porthole_session::report::Report;
 use proptest::prelude::*;
 
 use super::drawn::print;

@@ -1,9 +1,9 @@
 //! The text of a collection: what a refused or unfinished command proves, and the one-line scripts in the manual.
 
-use porthole::collect::script::Shell;
-use porthole::report::stop_notices;
 use porthole::{Session, Verdict};
 use porthole_base::kind::Kind;
+use porthole_session::collect::script::Shell;
+use porthole_session::report::stop_notices;
 
 use crate::support;
 use crate::support::share;

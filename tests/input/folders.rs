@@ -1,8 +1,8 @@
 //! A folder or an archive is read by what its files are.
 
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_read::ingest::bundle::bundle;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 const MANIFEST: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: fares\ndata:\n  zone: north\n";
 const ERROR: &str = "E0908 07:12:03.402113       1 main.go:58] write /srv/cargo: no space left on device\n";

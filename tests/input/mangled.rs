@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use porthole::session::Session;
 use porthole_diagnose::result::verdict::Verdict;
+use porthole_session::Session;
 
 /// Objects by resource, as the blocks count them.
 fn read(name: &str, bytes: Vec<u8>) -> BTreeMap<String, u32> {
@@ -110,7 +110,7 @@ fn crashing_pod(file: &str) -> String {
     std::fs::read_to_string(format!("tests/input/copies/{file}")).unwrap()
 }
 
-fn analyzed(text: &str) -> (Session, porthole::report::Report) {
+fn analyzed(text: &str) -> (Session, porthole_session::report::Report) {
     let mut session = Session::default();
     session.add("paste", text.as_bytes().to_vec());
     let report = session.analyze();

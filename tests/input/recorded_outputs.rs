@@ -1,8 +1,8 @@
 //! Recorded kubectl output: the format of each block, and the cluster that is built from it.
 
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::support::{blocks, corpus, read, session};
 

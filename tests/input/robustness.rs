@@ -1,9 +1,9 @@
 //! Properties of arbitrary input: nothing panics, spans are valid, and generated tables are read back unchanged.
 
+use porthole_session::Session;
 use proptest::prelude::*;
 
 use crate::support::{line, read, seed, session};
-use porthole::session::Session;
 
 /// Analyses the inputs, and checks that all evidence is non-empty and all blocks are in order and in range.
 fn checked(inputs: &[(String, Vec<u8>)]) {

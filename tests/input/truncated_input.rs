@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_session::report::Report;
 use proptest::prelude::*;
 
 use crate::support::{corpus, read, session};
-use porthole::report::Report;
 
 fn file(name: &str) -> String {
     let (folder, _) = name.rsplit_once('/').unwrap();

@@ -2,12 +2,13 @@
 
 use std::io::Write as _;
 
-use crate::support::parallel;
-use crate::support::{blocks, corpus, seed, session, story};
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use porthole::session::Session;
 use porthole::ui::worker::storable::storable;
+use porthole_session::Session;
+
+use crate::support::parallel;
+use crate::support::{blocks, corpus, seed, session, story};
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());

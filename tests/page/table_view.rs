@@ -3,14 +3,14 @@
 use porthole::explain::panel::explain;
 use porthole::layout::scene::Health;
 use porthole::layout::table::{Rows, RowsRequest, TableData};
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole::ui::worker::protocol::{decode, encode};
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::{Pod, Ratio, Restarts};
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::support::seed::{SEED, report};
 

@@ -10,7 +10,7 @@ const CASES = [
   ['crates/diagnose/src/rules/crashloop.rs', '', 'rust-format library-lints diagnosis-tests'],
   ['crates/diagnose/src/rules/crashloop.yaml', '', 'library-lints diagnosis-tests'],
   ['crates/diagnose/src/rank.rs', UNIT_TEST, 'rust-format native-lints unit-tests diagnosis-tests'],
-  ['src/session.rs', '#[cfg(feature = "web")]', 'rust-format library-lints page-lints quick-tests'],
+  ['crates/session/src/lib.rs', '#[cfg(feature = "web")]', 'rust-format library-lints page-lints quick-tests'],
   ['src/ui/app.rs', '', 'rust-format library-lints page-lints quick-tests'],
   ['src/bin/porthole/mcp.rs', '', 'rust-format library-lints quick-tests program-tests'],
   ['build.rs', '', 'rust-format native-lints page-lints unit-tests quick-tests'],

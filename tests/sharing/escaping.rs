@@ -4,11 +4,11 @@ use porthole::explain::panel::explain;
 use porthole::export::compose::compose;
 use porthole::export::line::Line;
 use porthole::export::markdown::markdown;
-use porthole::session::Session;
 use porthole_base::i18n::Lang;
 use porthole_base::visible::{hides, reveal_hidden};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_session::Session;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use serde_json::{Value, json};
 

@@ -5,7 +5,6 @@ use porthole::export::json::json;
 use porthole::export::line::Line;
 use porthole::export::markdown::markdown;
 use porthole::export::text::text;
-use porthole::report::{BlockReport, IssueReport, Report, SourceReport};
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
@@ -18,6 +17,7 @@ use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
+use porthole_session::report::{BlockReport, IssueReport, Report, SourceReport};
 use serde_json::{Value, json as value};
 
 /// A name with a code fence, a tag, a table cell, a link, a mention, a line break and a terminal control sequence.

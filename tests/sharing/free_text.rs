@@ -12,7 +12,7 @@ use crate::support::share;
 const CASES: &str = include_str!("masks/free-text.txt");
 const FAULT: &str = "$ kubectl get pods -n shop\nNAME    READY   STATUS             RESTARTS      AGE\napi-0   0/1     CrashLoopBackOff   9 (40s ago)   31m\n";
 
-fn cases_that_leak(shared: impl Fn(&porthole::session::Session, &porthole::report::Report) -> String) -> Vec<&'static str> {
+fn cases_that_leak(shared: impl Fn(&porthole_session::Session, &porthole_session::report::Report) -> String) -> Vec<&'static str> {
     let leaks = |text: &str| {
         let (session, report) = read(&vec![("paste.txt".to_owned(), [FAULT, text].concat().into_bytes())]);
         shared(&session, &report).contains("Zq")

@@ -7,13 +7,13 @@ use porthole::link::contents::NAME;
 use porthole::link::notes::Notes;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::Scope;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Finding;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::aliases::HideOptions;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::support::parallel;
 use crate::support::share;

@@ -8,11 +8,11 @@ use porthole::export::markdown::markdown;
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
 use porthole::link::outgoing::contents::Scope;
-use porthole::report::Report;
-use porthole::report::excerpt::is_incident_excerpt;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::is_incident_excerpt;
 
 use super::link::{opened, read};
 use crate::support::fixture::Cases;

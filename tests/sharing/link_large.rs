@@ -2,11 +2,11 @@
 
 use porthole::link::MOST;
 use porthole::link::outgoing::contents::Scope;
-use porthole::report::Report;
-use porthole::report::excerpt::{cut_lines, is_incident_excerpt};
-use porthole::session::Session;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_session::Session;
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::{cut_lines, is_incident_excerpt};
 
 use super::link::{Inputs, Names, aligned, opened, read};
 use crate::support::share;

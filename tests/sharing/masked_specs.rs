@@ -1,6 +1,6 @@
 //! Secrets are masked before they enter the specs of the model.
 
-use porthole::session::Session;
+use porthole_session::Session;
 
 #[test]
 fn every_value_of_a_named_entry_is_judged_by_the_name() {

@@ -12,8 +12,6 @@ use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::table::RowsRequest;
 use porthole::link::names::aliases;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole::teach::drill::Drill;
 use porthole::ui::route::part_word;
 use porthole::ui::worker::protocol::AnalysisOptions;
@@ -28,6 +26,8 @@ use porthole_read::ingest::link_format::Payload;
 use porthole_redact as redact;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::support::share;
 

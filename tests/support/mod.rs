@@ -14,9 +14,9 @@ pub mod wording;
 use std::fmt::Write as _;
 use std::path::Path;
 
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_diagnose::result::finding::Finding;
+use porthole_session::Session;
+use porthole_session::report::Report;
 use proptest::test_runner::{Config, FileFailurePersistence};
 
 /// Makes proptest replay the seeds in the `.proptest-regressions` file beside the test. By default it looks outside `tests/`.

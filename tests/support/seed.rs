@@ -1,7 +1,7 @@
 //! The lesson's cluster, whole or in part.
 
-use porthole::report::Report;
-use porthole::session::Session;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 /// The four outputs of the lesson.
 pub const SEED: [&str; 4] = ["get-pods-kube-system", "get-nodes-wide", "cluster-info", "describe-pod-kube-apiserver"];

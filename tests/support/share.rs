@@ -6,14 +6,14 @@ use porthole::link::names::aliases;
 use porthole::link::notes::Notes;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::{Contents, Scope};
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole::ui::worker::protocol::{AnalysisOptions, Response};
 use porthole::ui::worker::sharing::{Review, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::HideOptions;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 pub const HIDE_ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
 

@@ -4,10 +4,10 @@ use porthole::explain::explanation::Explanation;
 use porthole::explain::explanation::Verdict::{Good, Notable, Plain};
 use porthole::explain::inspection::Inspection;
 use porthole::explain::panel::explain;
-use porthole::report::Report;
 use porthole_base::kind::Kind;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
+use porthole_session::report::Report;
 
 use crate::support::prose;
 use crate::support::seed::{SEED, report};
@@ -171,7 +171,7 @@ fn a_placement_inferred_from_counts_is_labelled() {
 }
 
 fn report_of(text: &str) -> Report {
-    let mut session = porthole::session::Session::default();
+    let mut session = porthole_session::Session::default();
     session.add("paste", text.as_bytes().to_vec());
     session.analyze()
 }

@@ -7,12 +7,12 @@ use porthole::explain::panel::explain;
 use porthole::explain::reference::entry::entry;
 use porthole::export::handbook;
 use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole::teach::lesson::short_class::short_class;
 use porthole::teach::lesson::{Question, Step, every_question, questions, steps};
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_model::part::PartId;
+use porthole_session::Session;
+use porthole_session::report::Report;
 use serde_json::Value;
 
 use super::spoilers::check_no_answer_is_named;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use porthole::report::Report;
+use porthole_session::report::Report;
 
 use crate::support::{blocks, line, seed, session, story};
 

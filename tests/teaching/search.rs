@@ -3,8 +3,8 @@
 use porthole::explain::find::find;
 use porthole::export::document::Block;
 use porthole::export::handbook::explain;
-use porthole::session::Session;
 use porthole_base::i18n::Lang;
+use porthole_session::Session;
 
 const TEXT: &str = "$ kubectl get nodes\n\
     NAME   STATUS     ROLES           AGE   VERSION\n\

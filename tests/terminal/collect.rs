@@ -6,8 +6,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-use porthole::collect::script::Shell;
 use porthole_read::ingest::link_format::Payload;
+use porthole_session::collect::script::Shell;
 
 use crate::support::program::{err, out, porthole, scratch};
 

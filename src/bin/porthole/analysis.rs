@@ -5,13 +5,13 @@ use std::path::PathBuf;
 use porthole::export::clean::printable;
 use porthole::link::contents::{NAME, PREFIX};
 use porthole::link::incoming::SHARED_HEAD_LEN;
-use porthole::report::{Report, stop_notices};
-use porthole::session::Session;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_read::ingest::link_format::saved_page::is_page;
 use porthole_read::ingest::link_format::wrapped::is_parcel;
 use porthole_redact::masks::Masks;
+use porthole_session::Session;
+use porthole_session::report::{Report, stop_notices};
 
 use crate::inputs::{self, Input};
 use crate::options::Options;

@@ -4,7 +4,6 @@ use std::ffi::OsStr;
 use std::time::Duration;
 
 use anstream::ColorChoice;
-use porthole::collect::resources::is_name;
 use porthole::export::compose::assistant::MIN_ASSISTANT_SIZE;
 use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
@@ -15,6 +14,7 @@ use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Severity;
 use porthole_model::quantity::milli;
 use porthole_redact::aliases::HideOptions;
+use porthole_session::collect::resources::is_name;
 
 use crate::environment::lang_of;
 use crate::options::{Drawing, Format, Options};

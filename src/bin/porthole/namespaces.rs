@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use porthole::report::Report;
-use porthole::session::Session;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 /// Limits a report to the incidents that concern a namespace, or ends that limit.
 pub fn choose_namespace(session: &Session, report: &mut Report, namespace: Option<&str>) {

@@ -8,9 +8,9 @@ use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 
 use porthole::export::wrap::{columns, fold};
-use porthole::session::Session;
 use porthole_base::i18n::{Lang, Phrase, thousands};
 use porthole_base::phrase;
+use porthole_session::Session;
 
 use crate::environment::error_width;
 

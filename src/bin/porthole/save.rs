@@ -9,11 +9,11 @@ use std::path::{Path, PathBuf};
 
 use porthole::link::cover::Cover;
 use porthole::link::outgoing::contents::Scope;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_read::ingest::link_format::Payload;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use self::page::{Page, open_in_browser};
 use crate::options::Options;

@@ -6,11 +6,11 @@ use porthole::link::names::aliases;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole::link::quotes::Quote;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_read::ingest::link_format::Payload;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::options::{Format, Options};
 use crate::output::{log_part, notice};

@@ -10,13 +10,13 @@ use porthole_diagnose::result::finding::{Evidence, Finding, Severity, Step};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use crate::explain::articles::{article, article_about};
 use crate::explain::explanation::{Explanation, FlagNote};
 use crate::explain::inspection::{FactSection, Inspection, Tone};
 use crate::explain::panel::sentences;
 use crate::explain::panel::tone::pod_tone;
-use crate::report::Report;
 
 /// Maximum number of evidence lines shown.
 const MAX_EVIDENCE_LINES: usize = 12;

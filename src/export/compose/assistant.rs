@@ -8,6 +8,7 @@ use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::views::chain_steps;
 use porthole_diagnose::views::glance::is_proved;
+use porthole_session::report::Report;
 
 use crate::export::answer::{Answer, Subject};
 use crate::export::clean::printable;
@@ -16,7 +17,6 @@ use crate::export::document::{Block, Quotation};
 use crate::export::line::Line;
 use crate::export::markdown::markdown;
 use crate::export::words;
-use crate::report::Report;
 
 /// The default size, in characters.
 pub const ASSISTANT_SIZE: usize = 12_000;

@@ -3,13 +3,13 @@
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::diagnosis::Resolved;
+use porthole_session::report::excerpt::typed_command;
+use porthole_session::report::{BlockReport, SourceReport, skimmed_lines, stop_notices};
 
 use crate::export::compose::MAX_LISTED;
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::words;
-use crate::report::excerpt::typed_command;
-use crate::report::{BlockReport, SourceReport, skimmed_lines, stop_notices};
 
 /// Up to this many unread files are named one by one.
 const MAX_NAMED_FILES: usize = 3;

@@ -3,12 +3,12 @@
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_diagnose::result::finding::Severity;
+use porthole_session::report::{Report, stop_notices};
 
 use crate::export::clean::printable;
 use crate::export::compose::with_hidden;
 use crate::export::composer::MAX_PROSE_CHARS;
 use crate::export::words;
-use crate::report::{Report, stop_notices};
 
 /// One line for each incident, with its severity. A cluster without incidents has one line with its verdict.
 pub fn headlines(report: &Report, lang: Lang) -> Vec<(Option<Severity>, String)> {

@@ -13,6 +13,7 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::rollout::Rollouts;
 use porthole_model::spec::Node;
+use porthole_session::report::Report;
 
 use crate::explain::inspection::Value;
 use crate::explain::panel::explain;
@@ -20,7 +21,6 @@ use crate::export::clean::printable;
 use crate::export::compose::assistant::Source;
 use crate::export::composer::{Composer, MAX_QUOTED_CHARS};
 use crate::export::document::{Block, Quotation};
-use crate::report::Report;
 
 /// Events in the context of an error.
 const MAX_WARNINGS: usize = 5;

@@ -12,6 +12,8 @@ use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::alike;
 use porthole_model::change::Change;
 use porthole_model::cluster::Cluster;
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::is_excerpt;
 
 use crate::export::answer::{self, Subject};
 use crate::export::compose::background::Answer;
@@ -21,8 +23,6 @@ use crate::export::document::Block;
 use crate::export::line::Quote;
 use crate::export::proof::unnamed_error;
 use crate::export::words;
-use crate::report::Report;
-use crate::report::excerpt::is_excerpt;
 
 /// Rows of further incidents; the rest are counted.
 const MAX_ROWS: usize = 8;

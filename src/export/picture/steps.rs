@@ -6,6 +6,7 @@ use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::views::alike::other_roots;
 use porthole_diagnose::views::chain_steps::effect_groups;
 use porthole_model::object_ref::ObjectRef;
+use porthole_session::report::Report;
 
 use crate::export::captions::caption_text;
 use crate::export::mermaid::mermaid;
@@ -14,7 +15,6 @@ use crate::export::short::says_impact;
 use crate::layout::diagram::{DiagramRequest, diagram_request, draw};
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Scene};
-use crate::report::Report;
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;

@@ -7,11 +7,11 @@ use porthole_model::node::Node;
 use porthole_model::part::PartId;
 use porthole_model::scope::Reach;
 use porthole_model::topology::Presence;
+use porthole_session::report::Report;
 
 use crate::layout::architecture::plan::Entry;
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Drawn, Health};
-use crate::report::Report;
 
 /// kubectl and the address. The address is "not shown" if there is output of kubectl, but none of `cluster-info`.
 pub(crate) fn entry(report: &Report, anything: bool) -> Option<Entry> {

@@ -9,6 +9,7 @@ use porthole_model::component::Role;
 use porthole_model::hosting::{Hosting, hosting, neutral_store_name};
 use porthole_model::part::{PartId, Section};
 use porthole_model::topology::{EtcdLayout, Quorum};
+use porthole_session::report::Report;
 
 use crate::layout::architecture::gather::{entry, etcd_address, quorum};
 use crate::layout::architecture::plan::Entry;
@@ -29,7 +30,6 @@ use crate::layout::health::Ranked;
 use crate::layout::natural::compare_names;
 use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape, Symbol};
 use crate::layout::site::Site;
-use crate::report::Report;
 
 const MIN_COLUMN: f32 = 180.0;
 /// From this width on, a node has its four components in one row.

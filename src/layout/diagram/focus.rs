@@ -10,11 +10,11 @@ use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::views::alike;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
+use porthole_session::report::Report;
 
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::{DiagramRequest, faults_only, level};
 use crate::layout::site::{Site, Whereabouts, whereabouts};
-use crate::report::Report;
 
 /// An incident can have thousands of findings and objects. Only the first few are used.
 const MAX_FINDINGS: usize = 40;

@@ -6,6 +6,7 @@ use porthole_base::{phrase, text};
 use porthole_diagnose::result::finding::Finding;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -20,7 +21,6 @@ use crate::layout::diagram::wires::{Wire, connect};
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::scene::{Drawn, Head, Health, Scene, Shape, Symbol};
 use crate::layout::site::{Site, Whereabouts, whereabouts};
-use crate::report::Report;
 
 /// A site with its product id, its name and a description of its role.
 type Place = (Site, &'static str, Text, Text);

@@ -7,6 +7,7 @@ use porthole_base::text;
 use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::component::Role;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use crate::layout::diagram::card::nodes::kubelet_id;
 use crate::layout::diagram::chips::{group, words};
@@ -14,7 +15,6 @@ use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 use crate::layout::site::{Site, Whereabouts, of_object};
-use crate::report::Report;
 
 /// More lines than these would hide the picture.
 const MAX_LINES: usize = 3;

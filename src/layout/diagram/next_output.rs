@@ -6,13 +6,13 @@ use porthole_base::phrase;
 use porthole_diagnose::command::Command;
 use porthole_model::part::PartId;
 use porthole_model::query::pods::pod_status;
+use porthole_session::report::Report;
 
 use crate::layout::architecture::gather::notes;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::focus::Focus;
 use crate::layout::scene::{Caption, Drawn, Health};
-use crate::report::Report;
 
 /// Beside nodes, it matters more that the pods are only those of some namespaces.
 pub(super) fn note(report: &Report, focus: &Focus<'_>) -> Option<Card> {

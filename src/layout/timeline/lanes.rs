@@ -10,6 +10,7 @@ use porthole_model::identity::whole_of;
 use porthole_model::moment::{Grade, Moment, all_moments};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, node_health, object_health, pod_health};
@@ -19,7 +20,6 @@ use crate::layout::request::is_wanted;
 use crate::layout::scene::{Caption, Health};
 use crate::layout::timeline::axis::Axis;
 use crate::layout::timeline::marks;
-use crate::report::Report;
 
 /// Maximum number of lanes.
 const MAX_LANES: usize = 60;

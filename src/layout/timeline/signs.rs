@@ -9,6 +9,7 @@ use porthole_diagnose::views::glance::incident_age;
 use porthole_diagnose::views::moments::can_be_first;
 use porthole_model::moment::{Moment, newest_time};
 use porthole_model::part::PartId;
+use porthole_session::report::Report;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -18,7 +19,6 @@ use crate::layout::scene::{Caption, Health, Shape};
 use crate::layout::timeline::axis::{Axis, WIDTH};
 use crate::layout::timeline::lanes::{Lane, findings};
 use crate::layout::timeline::{LEFT, PAD};
-use crate::report::Report;
 
 /// Maximum number of lines. More would hide the marks.
 const MAX_SIGNS: usize = 4;

@@ -10,9 +10,9 @@ use porthole_model::cluster::Other;
 use porthole_model::pod::Pod;
 use porthole_model::query::replicas::pods_behind;
 use porthole_model::query::services::is_external_name;
+use porthole_session::report::Report;
 
 use crate::layout::objects::{controller_of, find_object};
-use crate::report::Report;
 
 /// The target of a Service.
 #[derive(Debug, PartialEq, Eq)]

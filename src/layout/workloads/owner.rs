@@ -5,10 +5,10 @@ use porthole_base::strings::without_minute;
 use porthole_model::component::Placement;
 use porthole_model::identity::{KnownBy, Parent, parent_of};
 use porthole_model::pod::Pod;
+use porthole_session::report::Report;
 
 use crate::layout::objects::{controller_of, find_object, object_ref};
 use crate::layout::scene::Drawn;
-use crate::report::Report;
 
 /// A workload: the top-level owner, and the object between it and its pods.
 #[derive(Clone, Debug, PartialEq, Eq)]

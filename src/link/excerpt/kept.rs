@@ -14,8 +14,7 @@ use porthole_model::graph::Relation;
 use porthole_model::identity::{is_same_host, node_of_host};
 use porthole_model::traffic::{Answered, Flow};
 use porthole_model::writes::writes;
-
-use crate::report::Report;
+use porthole_session::report::Report;
 
 /// Lines by source and number.
 pub(crate) struct Kept {

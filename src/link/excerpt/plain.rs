@@ -9,8 +9,7 @@ use porthole_base::time::duration::human_duration;
 use porthole_model::component::Placement;
 use porthole_model::pod::Pod;
 use porthole_read::ingest::link_format::named::Named;
-
-use crate::report::Report;
+use porthole_session::report::Report;
 
 /// The command for the pod rows. Its filter keeps the list from counting as complete.
 const PODS: &str = "$ kubectl get pods -A -o wide --show-labels --field-selector=status.phase!=Failed";

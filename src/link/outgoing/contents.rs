@@ -9,12 +9,12 @@ use porthole_base::span::Span;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Finding;
 use porthole_model::identity::WorkloadId;
+use porthole_session::report::{BlockReport, Report};
 use serde::{Deserialize, Serialize};
 
 use crate::link::draft::Place;
 use crate::link::excerpt::is_received;
 use crate::link::reduce::quotes::proof_spans;
-use crate::report::{BlockReport, Report};
 
 /// An assistant gets all of a paste that has no more lines.
 const MAX_PASTE_LINES: u64 = 200;

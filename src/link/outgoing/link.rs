@@ -5,6 +5,7 @@ use std::rc::Rc;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_session::report::excerpt::Totals;
 
 use crate::link::contents::draft_of;
 use crate::link::draft::Draft;
@@ -18,7 +19,6 @@ use crate::link::redacted::Redacted;
 use crate::link::reduce::incidents::{Subject, fits, reduce_to};
 use crate::link::reduce::quotes::Wanted;
 use crate::link::{COMFORTABLE, MOST};
-use crate::report::excerpt::Totals;
 
 impl Outgoing {
     /// What a link holds, if not all of this. With too many characters or quotes, it holds only incidents, and then fewer of them.

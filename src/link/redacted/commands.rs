@@ -10,9 +10,9 @@ use porthole_base::shell::{self, Token};
 use porthole_read::parse::log::access::METHODS;
 use porthole_redact::personal::private_values;
 use porthole_redact::{MASK, replace_ranges};
+use porthole_session::report::excerpt::FILTER;
 
 use crate::link::redacted::requests::{Numbers, Requests};
-use crate::report::excerpt::FILTER;
 
 /// Programs whose operands are hosts or URLs.
 const NETWORK_CLIENTS: &str = "curl wget nc ncat telnet nslookup dig host ping traceroute";

@@ -16,13 +16,13 @@ use porthole_read::ingest::prompt::prompted;
 use porthole_redact::literals::Literals;
 use porthole_redact::personal::{client_addresses, personal_fields, private_values};
 use porthole_redact::{MASK, replace_ranges};
+use porthole_session::report::Report;
 
 use crate::link::draft::Place;
 use crate::link::redacted::commands::{Commands, possible_names};
 use crate::link::redacted::needed_names::Values;
 use crate::link::redacted::requests::{Numbers, Requests};
 use crate::link::reduce::fields::key_and_value;
-use crate::report::Report;
 
 /// Stands for a response that Porthole cannot judge.
 const RESPONSE: &str = "(response omitted)";

@@ -8,10 +8,10 @@ use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::views::{chain_steps, glance};
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
+use porthole_session::report::Report;
 
 use crate::link::reduce::quotes::proof_spans;
 use crate::link::story;
-use crate::report::Report;
 
 /// An open incident, or the earlier one that the headline is about.
 pub(super) struct Shared<'a> {

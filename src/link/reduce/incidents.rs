@@ -10,6 +10,8 @@ use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
+use porthole_session::report::Report;
+use porthole_session::report::excerpt::Totals;
 
 use crate::link::draft::Draft;
 use crate::link::outgoing::contents::MAX_LINES_IN_LINK;
@@ -22,8 +24,6 @@ use crate::link::reduce::withheld::with_details_withheld;
 use crate::link::reduce::{Edit, Lines, Selection, details};
 use crate::link::story::unread_lines;
 use crate::link::{COMFORTABLE, MOST};
-use crate::report::Report;
-use crate::report::excerpt::Totals;
 
 /// The longest payload that, with the page's address, stays within the 4,000 characters of a chat message.
 const CHAT_PAYLOAD: usize = 3_850;

@@ -10,13 +10,13 @@ use porthole_model::graph::{Break, Relation, State};
 use porthole_model::identity::whole_of;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::rollout::Rollouts;
+use porthole_session::report::Report;
 
 use crate::link::reduce::answer::Shared;
 use crate::link::reduce::incidents::{Group, group};
 use crate::link::reduce::outline::{Block, Item, Outline};
 use crate::link::reduce::quotes::proof_spans;
 use crate::link::reduce::{Lines, Selection, Steps};
-use crate::report::Report;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Step {

@@ -8,14 +8,14 @@ use porthole_base::span::Span;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_read::parse::kubectl_command::KubectlCommand;
+use porthole_session::report::excerpt::FILTER;
+use porthole_session::report::{BlockReport, Report};
 
 use crate::link::draft::{Draft, Place};
 use crate::link::excerpt::is_prompt;
 use crate::link::notes::Notes;
 use crate::link::reduce::fields::Field;
 use crate::link::reduce::{Edit, Lines};
-use crate::report::excerpt::FILTER;
-use crate::report::{BlockReport, Report};
 
 pub(in crate::link) struct Outline<'a> {
     payload: &'a Payload,

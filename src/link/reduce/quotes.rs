@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use porthole_base::span::Span;
 use porthole_base::strings::template_of;
 use porthole_diagnose::result::finding::Finding;
+use porthole_session::report::Report;
 
 use crate::link::draft::{Draft, Place};
 use crate::link::excerpt::kept::counted_lines;
@@ -13,7 +14,6 @@ use crate::link::quotes::{Found, Occurrence, QuoteKind};
 use crate::link::reduce::outline::{Edits, Marks, Outline};
 use crate::link::reduce::{Edit, Selection, Steps, shorten};
 use crate::link::story::{self, Sentences};
-use crate::report::Report;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {

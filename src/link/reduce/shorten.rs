@@ -11,10 +11,10 @@ use porthole_read::parse::log::shapes;
 use porthole_read::parse::record::Level;
 use porthole_redact::personal::is_request_id;
 use porthole_redact::replace_ranges;
+use porthole_session::report::Report;
 
 use crate::link::quotes::logs::{split_prefix, times};
 use crate::link::reduce::{Edit, Selection};
-use crate::report::Report;
 
 /// A longer message would take too many searches of the catalogue.
 const MAX_WORDS: usize = 150;

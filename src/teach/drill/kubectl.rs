@@ -33,9 +33,9 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::scope::Reach;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_redact as redact;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
-use crate::report::Report;
-use crate::session::Session;
 use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::pasted::{Form, Pasted, Run, Sighting};
 use crate::teach::drill::typed::{Reading, Typed};

@@ -10,12 +10,12 @@ use porthole_read::ingest::link_format::named::Named;
 use porthole_read::ingest::prompt::prompted;
 use porthole_read::parse::fence::is_fence;
 use porthole_redact::aliases::HideOptions;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::link::names::aliases;
 use crate::link::outgoing::Outgoing;
 use crate::link::quotes::Quote;
-use crate::report::Report;
-use crate::session::Session;
 use crate::teach::drill::Drill;
 
 /// Replaces every category of name with pseudonyms.

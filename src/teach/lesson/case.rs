@@ -4,8 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::span::{Seen, Span};
 use porthole_diagnose::result::finding::Evidence;
 use porthole_model::cluster::Cluster;
-
-use crate::report::Report;
+use porthole_session::report::Report;
 
 /// Placeholder names with their values.
 pub(crate) type Values = Vec<(&'static str, Phrase)>;

@@ -8,9 +8,9 @@ use porthole_base::i18n::{Phrase, Text};
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::products;
+use porthole_session::report::Report;
 
 use crate::explain::journey::{Actor, Hop, Journey, Station, Subject};
-use crate::report::Report;
 use crate::teach::drill::kubectl::print::{Row, aligned};
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::texts::filled;
@@ -58,8 +58,9 @@ fn printed(command: &str, cells: &[(&str, &str)]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use porthole_session::Session;
+
     use super::*;
-    use crate::session::Session;
     use crate::teach::gallery::lesson;
     use crate::whatif::failure::What;
 

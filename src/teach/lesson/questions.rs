@@ -17,8 +17,8 @@ mod store;
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::order::SharedSort;
+use porthole_session::report::Report;
 
-use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input, Values, seeded_hash};
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::spoilers::spoil_each_other;

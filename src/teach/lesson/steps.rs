@@ -24,13 +24,13 @@ use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 use porthole_model::products;
 use porthole_model::records::record;
+use porthole_session::report::Report;
 
 use crate::explain::article::Article;
 use crate::explain::articles::article_for;
 use crate::explain::explanation::Explanation;
 use crate::explain::journey::{Hop, Journey, Subject};
 use crate::explain::panel::explain;
-use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::journey;
 use crate::teach::lesson::parts::parts;

@@ -8,9 +8,9 @@ use porthole_diagnose::recovery::follow_up::{Answer, Round};
 use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::pod_count::PodCount;
+use porthole_session::report::{BlockReport, SourceReport};
 use yew::prelude::*;
 
-use crate::report::{BlockReport, SourceReport};
 use crate::ui::context::App;
 use crate::ui::incidents::answer_strings;
 use crate::ui::input::Origin;

@@ -1,8 +1,8 @@
 //! The left column: the receipt, the incidents with the open one in its row, and two folds.
 
+use porthole_session::report::{SourceReport, skimmed_lines};
 use yew::prelude::*;
 
-use crate::report::{SourceReport, skimmed_lines};
 use crate::ui::compare::view::compared;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

@@ -228,9 +228,10 @@ impl AppState {
 
 #[cfg(test)]
 pub(super) mod tests {
+    use porthole_session::Session;
+
     use super::*;
     use crate::layout::diagram::DiagramRequest;
-    use crate::session::Session;
     use crate::teach::examples::EXAMPLES;
     use crate::teach::lesson::steps;
     use crate::ui::diagram::sheet::Sheet;

@@ -11,9 +11,9 @@ use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
+use porthole_session::report::{BlockReport, Report};
 use serde::{Deserialize, Serialize};
 
-use crate::report::{BlockReport, Report};
 use crate::teach::drill::kubectl::cells::{of_node, of_pod};
 use crate::teach::lesson::Question;
 
@@ -190,8 +190,9 @@ fn places<'a>(sightings: &[Span], cells: &[(&'a str, Option<Span>)]) -> Vec<(&'a
 
 #[cfg(test)]
 mod tests {
+    use porthole_session::Session;
+
     use super::*;
-    use crate::session::Session;
     use crate::teach::lesson::every_question;
 
     /// The excerpts of one kind of question, with one space between cells.

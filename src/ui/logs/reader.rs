@@ -150,8 +150,9 @@ fn namespace_of<'a>(cluster: &'a Cluster, log: &LogText) -> Option<&'a str> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_session::Session;
+
     use super::*;
-    use crate::session::Session;
 
     const LOGS: &str = "$ kubectl logs crane-5d8f7c6b94-x2x4z --timestamps
 2026-03-04T09:00:01.5Z INFO lifted crate 1

@@ -1,9 +1,9 @@
 //! Says that the page shows a snapshot that someone shared, and from when.
 
 use porthole_base::text;
+use porthole_session::report::excerpt::{Totals, cut_lines};
 use yew::prelude::*;
 
-use crate::report::excerpt::{Totals, cut_lines};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings;

@@ -3,10 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::visible::reveal_for_page;
+use porthole_session::report::excerpt::typed_command;
+use porthole_session::report::{BlockReport, IssueReport, SourceReport};
 use yew::prelude::*;
 
-use crate::report::excerpt::typed_command;
-use crate::report::{BlockReport, IssueReport, SourceReport};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::{Input, Origin, human_size, ids};

@@ -5,10 +5,10 @@ use porthole_base::time::Stamp;
 use porthole_read::parse::cell::is_name;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_read::parse::kubectl_command::plural;
+use porthole_session::report::BlockReport;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::report::BlockReport;
 use crate::ui::context::App;
 use crate::ui::sources::correction_strings;
 use crate::ui::state::msg::Msg;

@@ -2,9 +2,9 @@
 
 use porthole_base::visible::reveal_for_page;
 use porthole_read::parse::format::MatchCertainty;
+use porthole_session::report::{BlockReport, SourceReport};
 use yew::prelude::*;
 
-use crate::report::{BlockReport, SourceReport};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::icons::{Glyph, icon};

@@ -1,8 +1,8 @@
 //! The fold with the one-line collection, for bash and PowerShell.
 
+use porthole_session::collect::script::Shell;
 use yew::prelude::*;
 
-use crate::collect::script::Shell;
 use crate::ui::context::App;
 use crate::ui::start::strings as start;
 use crate::ui::widgets::command::long_command;

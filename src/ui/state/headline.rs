@@ -5,9 +5,9 @@ use porthole_diagnose::result::finding::{Severity, Step};
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::namespace_filter::none_in;
+use porthole_session::report::outputs::Outputs;
 
 use crate::export::next_step::{Case, NextStep};
-use crate::report::outputs::Outputs;
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;
 

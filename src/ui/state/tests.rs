@@ -11,10 +11,10 @@ use porthole_diagnose::result::incident::Incident;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse;
 use porthole_read::parse::correction::Correction;
+use porthole_session::report::SourceReport;
 
 use super::*;
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
-use crate::report::SourceReport;
 use crate::ui::input::{Origin, TOO_LARGE};
 use crate::ui::route::Route;
 use crate::ui::state::msg::Turn;

@@ -1,8 +1,8 @@
 //! Says that reading stopped at a limit, so that a partial result is not taken for a complete one.
 
+use porthole_session::report::{SourceReport, stop_notices};
 use yew::prelude::*;
 
-use crate::report::{SourceReport, stop_notices};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::widgets::prose::prose;

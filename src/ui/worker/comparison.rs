@@ -2,10 +2,11 @@
 
 use std::borrow::Cow;
 
+use porthole_session::Session;
+use porthole_session::report::{Report, SourceReport};
+
 use crate::compare::compare;
 use crate::compare::comparison::Comparison;
-use crate::report::{Report, SourceReport};
-use crate::session::Session;
 use crate::ui::worker::protocol::AnalysisOptions;
 use crate::ui::worker::report_summary::ReportSummary;
 

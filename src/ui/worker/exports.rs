@@ -4,11 +4,11 @@ use std::cell::RefCell;
 
 use js_sys::{Array, Uint8Array};
 use porthole_read::ingest::origin::Origin;
+use porthole_session::Session;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::File;
 
-use crate::session::Session;
 use crate::ui::worker::browser_file::BrowserFile;
 use crate::ui::worker::gb18030::decoder;
 use crate::ui::worker::handler::Handler;

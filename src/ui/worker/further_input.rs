@@ -5,12 +5,12 @@ use porthole_diagnose::result::finding::Step;
 use porthole_diagnose::views::search::Search;
 use porthole_read::ingest::origin::Origin;
 use porthole_read::ingest::prompt::prompted;
+use porthole_session::Session;
+use porthole_session::report::Report;
+use porthole_session::report::outputs::Outputs;
 use serde::{Deserialize, Serialize};
 
 use crate::export::next_step::{Case, NextStep};
-use crate::report::Report;
-use crate::report::outputs::Outputs;
-use crate::session::Session;
 use crate::ui::worker::output_form::BareOutput;
 
 /// A larger input is added without a look, because it would be read twice.

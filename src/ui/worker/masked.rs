@@ -3,11 +3,11 @@
 use porthole_base::span::Span;
 use porthole_diagnose::result::finding::Finding;
 use porthole_redact::masks::Masks;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::link::cover::CoverDraft;
 use crate::link::outgoing::contents::{Contents, Scope};
-use crate::report::Report;
-use crate::session::Session;
 
 /// A masked copy of a session, analysed.
 pub(super) struct MaskedCopy {

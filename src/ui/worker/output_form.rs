@@ -10,8 +10,7 @@ use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::{ObjectRef, is_placeholder};
 use porthole_model::spec::Form;
 use porthole_read::parse::kubectl_command::KubectlCommand;
-
-use crate::report::{BlockReport, Report};
+use porthole_session::report::{BlockReport, Report};
 
 /// The formats in which kubectl prints a cluster and its objects.
 const FORMS_OF_OBJECTS: [&str; 7] = ["table", "describe", "objects", "events", "top", "version", "cluster-info"];

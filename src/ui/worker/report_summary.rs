@@ -13,12 +13,12 @@ use porthole_diagnose::views::moments::KeyMoment;
 use porthole_diagnose::views::search::Search;
 use porthole_model::cluster::Cluster;
 use porthole_model::moment::all_moments;
+use porthole_session::report::excerpt::is_excerpt;
+use porthole_session::report::{Report, SourceReport, understood};
 use serde::{Deserialize, Serialize};
 
 use crate::compare::comparison::Comparison;
 use crate::explain::overview::{Fact, overview, properties};
-use crate::report::excerpt::is_excerpt;
-use crate::report::{Report, SourceReport, understood};
 use crate::whatif::ranking::{MOST, Point, single_points};
 
 /// How many incidents get an age. Each takes a search through the events.
@@ -116,8 +116,9 @@ fn timeline_namespaces(cluster: &Cluster) -> Vec<Option<String>> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_session::Session;
+
     use super::{MOST, ReportSummary};
-    use crate::session::Session;
 
     #[test]
     fn a_cluster_that_is_too_large_to_rank_is_marked() {

@@ -6,6 +6,7 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::{HideOptions, Replacement};
+use porthole_session::report::{Report, stop_notices};
 use serde::{Deserialize, Serialize};
 
 use crate::compare::compare;
@@ -27,7 +28,6 @@ use crate::link::outgoing::Outgoing;
 use crate::link::outgoing::contents::{Contents, Scope};
 use crate::link::quotes::Quote;
 use crate::link::review::review_text;
-use crate::report::{Report, stop_notices};
 use crate::teach::drill::make::shared_drill;
 use crate::teach::drill::sheet::Made;
 use crate::ui::worker::prepared::Prepared;

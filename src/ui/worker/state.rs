@@ -11,6 +11,8 @@ use porthole_model::object_ref::is_placeholder;
 use porthole_read::ingest::origin::Origin;
 use porthole_redact::hit::Tally;
 use porthole_redact::masks::Masks;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use crate::compare::follow_up::Conversation;
 use crate::explain::connection::{Connection, connection};
@@ -25,8 +27,6 @@ use crate::layout::scene::Scene;
 use crate::layout::table::{Rows, RowsRequest, TableData};
 use crate::link::cover::CoverDraft;
 use crate::link::outgoing::contents::Contents;
-use crate::report::Report;
-use crate::session::Session;
 use crate::teach::lesson::{Question, Step, questions, steps};
 use crate::ui::lesson::excerpts::{Excerpt, excerpts};
 use crate::ui::logs::reader::{Page, PageRequest, Reader};

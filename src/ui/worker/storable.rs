@@ -1,8 +1,7 @@
 //! Prepares an input for the browser's storage. All stored text goes through here.
 
 use porthole_read::ingest::bundle::bundle;
-
-use crate::session::Session;
+use porthole_session::Session;
 
 /// The input's text with all secrets masked; for an archive, a bundle of its texts. `None` if it was too large to keep in memory.
 pub fn storable(session: &Session, input: usize) -> Option<Vec<u8>> {

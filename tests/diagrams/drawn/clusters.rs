@@ -1,6 +1,5 @@
 //! Reports built by hand.
 
-use porthole::report::Report;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
@@ -12,6 +11,7 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::{Container, Pod, Ratio, Restarts};
 use porthole_model::scope::{Listing, Reach};
 use porthole_model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum, Topology};
+use porthole_session::report::Report;
 
 fn seen<T>(value: T) -> Seen<T> {
     Seen::new(value, Span::default())

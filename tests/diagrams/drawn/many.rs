@@ -1,10 +1,10 @@
 //! Clusters of many nodes, built by hand: three zones, two pools, two versions, pods of every state.
 
-use porthole::report::Report;
 use porthole_base::span::{Seen, Span};
 use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::{Pod, Ratio};
+use porthole_session::report::Report;
 
 fn seen<T>(value: T) -> Seen<T> {
     Seen::new(value, Span::default())

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use porthole::report::Report;
-use porthole::session::Session;
+use porthole_session::Session;
+use porthole_session::report::Report;
 use zip::CompressionMethod::Deflated;
 
 use super::support::{gz, options, tar_of, zip_of};

@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::process::Command;
 
-use porthole::collect::kuberc::kuberc_overrides;
-use porthole::collect::query::Query;
-use porthole::collect::transcript::command_line;
+use porthole_session::collect::kuberc::kuberc_overrides;
+use porthole_session::collect::query::Query;
+use porthole_session::collect::transcript::command_line;
 
 use super::flags::RECORDED;
 use crate::environment::variable;

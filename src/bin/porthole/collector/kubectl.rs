@@ -9,14 +9,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Duration;
 
-use porthole::collect::chain::kept_output;
-use porthole::collect::logs::is_absent;
-use porthole::collect::query::Query;
-use porthole::collect::transcript::Transcript;
 use porthole::export::clean::printable;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_redact as redact;
+use porthole_session::collect::chain::kept_output;
+use porthole_session::collect::logs::is_absent;
+use porthole_session::collect::query::Query;
+use porthole_session::collect::transcript::Transcript;
 use signal_hook::consts::{SIGINT, SIGTERM};
 
 use super::client::Client;

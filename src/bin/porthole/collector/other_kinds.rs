@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use porthole::collect::other_kinds::{OtherKinds, kept_states, other_kinds};
-use porthole::collect::query::{Namespaces, Query};
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_model::remarks::unread_kinds_remark;
+use porthole_session::collect::other_kinds::{OtherKinds, kept_states, other_kinds};
+use porthole_session::collect::query::{Namespaces, Query};
 
 use super::kubectl::Kubectl;
 use crate::progress::now;

@@ -11,13 +11,13 @@ use porthole::export::line::Line;
 use porthole::export::shared_comparison::shared_sides;
 use porthole::export::short_comparison::short_comparison;
 use porthole::link::outgoing::contents::Contents;
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::finding::Severity;
+use porthole_session::Session;
+use porthole_session::report::Report;
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::{analyze, apply_masks, session, warn_of_stops, warn_of_unused_masks};

@@ -9,7 +9,6 @@ use porthole::link::cover::Cover;
 use porthole::link::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
 use porthole::link::message::find_link;
 use porthole::link::notes::Notes;
-use porthole::session::Session;
 use porthole::teach::drill::parcel::is_drill;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
@@ -17,6 +16,7 @@ use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 use porthole_read::ingest::link_format::wrapped::{file_of_link, is_parcel};
+use porthole_session::Session;
 
 use super::diagnose::DIAGNOSE;
 use super::diff::print_comparison;

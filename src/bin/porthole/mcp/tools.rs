@@ -8,11 +8,11 @@ use porthole::export::document::{Block, Quotation};
 use porthole::export::markdown::markdown;
 use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::{Contents, Scope};
-use porthole::report::Report;
-use porthole::session::Session;
 use porthole_base::kind::Kind;
 use porthole_diagnose::reach::reach;
 use porthole_model::object_ref::ObjectRef;
+use porthole_session::Session;
+use porthole_session::report::Report;
 use serde_json::{Map, Value, json};
 
 use crate::commands::reach::blocks as reach_blocks;

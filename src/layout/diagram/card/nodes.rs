@@ -12,6 +12,7 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::records::record;
 use porthole_model::topology::{ControlPlaneNode, Presence};
+use porthole_session::report::Report;
 
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::card::pods::of_pod;
@@ -22,7 +23,6 @@ use crate::layout::diagram::incident_lines::health_of;
 use crate::layout::health::{Ranked, node_health, object_health};
 use crate::layout::scene::{Caption, Drawn, Health, Symbol};
 use crate::layout::site::{Whereabouts, stopped_kubelet};
-use crate::report::Report;
 
 /// Every node that the text lists, that a pod runs on, or that has a fault.
 pub(in crate::layout::diagram) fn names(report: &Report) -> Set<String> {

@@ -5,6 +5,7 @@ use porthole_base::{phrase, text};
 use porthole_model::hosting::{Hosting, hosting};
 use porthole_model::part::{PartId, Section};
 use porthole_model::records::record;
+use porthole_session::report::Report;
 
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -18,7 +19,6 @@ use crate::layout::diagram::overview::shelf::{Shelf, draw_in_heading};
 use crate::layout::diagram::wires::{Route, Wire};
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Caption, Drawn, Head, Health, Shape};
-use crate::report::Report;
 
 const MAX_WIDTH: f32 = 250.0;
 /// In a narrower band, etcd gets a row of its own.

@@ -11,9 +11,9 @@ use porthole_base::span::{SourceId, Span};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::spec::{self, Content, Node};
 use porthole_read::parse::outline::outline;
+use porthole_session::Session;
 
 use self::nodes::{entry, list, map, put, text};
-use crate::session::Session;
 use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::kubectl::targets::api_version;
 use crate::teach::drill::kubectl::{Kubectl, serialize};

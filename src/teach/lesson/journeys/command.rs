@@ -8,9 +8,9 @@ use porthole_base::{phrase, text};
 use porthole_model::cluster::Cluster;
 use porthole_model::hosting::{hosting, neutral_store_name};
 use porthole_model::products;
+use porthole_session::report::Report;
 
 use crate::explain::journey::{Actor, Area, Hop, Journey};
-use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::command::obstacles::Obstacles;
 use crate::teach::lesson::journeys::{Script, printed, station};

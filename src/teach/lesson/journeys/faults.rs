@@ -13,8 +13,8 @@ use porthole_model::identity::{role_of, whole_of};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::on_lost_node;
+use porthole_session::report::Report;
 
-use crate::report::Report;
 use crate::teach::lesson::steps::sentence;
 
 /// A warning or critical finding of an incident.

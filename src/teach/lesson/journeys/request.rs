@@ -11,9 +11,9 @@ use porthole_model::identity::whole_of;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::pods::pod_status;
 use porthole_model::query::workload::workload_name;
+use porthole_session::report::Report;
 
 use crate::explain::journey::{Actor, Area, Journey, Station};
-use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::faults::Obstacle;
 use crate::teach::lesson::journeys::request::target::{Network, Start, Target};

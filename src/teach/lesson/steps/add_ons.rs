@@ -6,9 +6,9 @@ use porthole_base::i18n::Phrase;
 use porthole_model::component::Role;
 use porthole_model::part::PartId;
 use porthole_model::records::{Record, record};
+use porthole_session::report::Report;
 
 use crate::explain::panel::explain;
-use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::steps::{MAX_LINES, joined, step};

@@ -14,8 +14,8 @@ use porthole_model::part::{PartId, Section};
 use porthole_model::pod::Pod;
 use porthole_model::products;
 use porthole_model::query::pods::{list_names, pod_line};
+use porthole_session::report::Report;
 
-use crate::report::Report;
 use crate::teach::lesson::Step;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::rows::rows;

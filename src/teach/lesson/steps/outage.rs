@@ -6,8 +6,8 @@ use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
+use porthole_session::report::Report;
 
-use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::steps::{joined, step};

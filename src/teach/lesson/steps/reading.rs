@@ -11,12 +11,12 @@ use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
+use porthole_session::report::Report;
 
 use crate::explain::articles::article;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::look_up;
 use crate::explain::panel::explain;
-use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::spoilers::spoil_each_other;

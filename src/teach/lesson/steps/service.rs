@@ -12,8 +12,8 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{pod_line, pod_names, pods_of};
+use porthole_session::report::Report;
 
-use crate::report::Report;
 use crate::teach::lesson::case::{Case, Input};
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::questions::services::{behind, is_headless};

@@ -6,8 +6,8 @@ use porthole_base::span::Seen;
 use porthole_diagnose::command::command;
 use porthole_diagnose::result::finding::Evidence;
 use porthole_model::node::Node;
+use porthole_session::report::Report;
 
-use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::nodes::is_distribution;
 use crate::teach::lesson::steps::{MAX_LINES, step};

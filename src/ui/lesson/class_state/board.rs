@@ -190,9 +190,10 @@ fn is_among(part: &Part, ids: &[PartId]) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use porthole_session::Session;
+
     use super::*;
     use crate::layout::diagram::{DiagramRequest, draw};
-    use crate::session::Session;
     use crate::teach::examples::EXAMPLES;
     use crate::teach::lesson::steps;
     use crate::ui::lesson::class_state::tests::course;

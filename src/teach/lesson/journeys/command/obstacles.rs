@@ -12,9 +12,9 @@ use porthole_model::component::Role;
 use porthole_model::event::Event;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::spec::{Node, Selector};
+use porthole_session::report::Report;
 
 use crate::explain::journey::Actor;
-use crate::report::Report;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};
 use crate::whatif::failure::What;
 use crate::whatif::survivors::Survivors;

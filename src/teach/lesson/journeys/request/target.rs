@@ -12,9 +12,9 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::on_lost_node;
 use porthole_model::query::services::is_external_name;
+use porthole_session::report::Report;
 
 use crate::explain::journey::Actor;
-use crate::report::Report;
 use crate::teach::lesson::case::Input;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};
 use crate::teach::lesson::questions::services::{behind, is_headless};

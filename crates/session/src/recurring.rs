@@ -10,8 +10,8 @@ use porthole_redact::hit::{Found, Secret};
 use porthole_redact::literals::Literals;
 use porthole_redact::{MASK, is_named_secret, is_secret_variable};
 
+use crate::Session;
 use crate::report::SourceReport;
-use crate::session::Session;
 
 /// The smallest files are scanned before the diagnosis, up to this total. Of the others, the variables and options of containers count.
 const MAX_SCANNED_BYTES: u64 = 2_000_000;

@@ -222,6 +222,6 @@ fn the_documented_limits_are_the_real_ones() {
         format!("| {} MiB for a zip", limits.held >> 20),
         format!("| {} MiB of text", reading::KEPT >> 20),
     ] {
-        assert!(include_str!("../../docs/limits.md").contains(&expected), "docs/limits.md lacks `{expected}`");
+        assert!(include_str!("../../../docs/limits.md").contains(&expected), "docs/limits.md lacks `{expected}`");
     }
 }

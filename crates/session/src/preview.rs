@@ -6,7 +6,7 @@ use porthole_read::parse::format::MatchCertainty;
 use porthole_read::parse::kube_context::KubeContext;
 
 use crate::report::BlockReport;
-use crate::session::text::{Content, File, Role, Settings, read_text};
+use crate::text::{Content, File, Role, Settings, read_text};
 
 /// A text shows what it is within this many bytes.
 pub(super) const HEAD_LEN: usize = 64 * 1024;

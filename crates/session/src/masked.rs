@@ -7,8 +7,8 @@ use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::masks::Masks;
 
+use crate::Session;
 use crate::report::UNREAD_REST;
-use crate::session::Session;
 
 impl Session {
     /// The whole text of each source that was read, with the recognised secrets masked.

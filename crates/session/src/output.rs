@@ -3,7 +3,7 @@
 use porthole_read::ingest::decode::{Decoder, HEAD, sniff};
 use porthole_read::ingest::origin::Origin;
 
-use crate::session::{Input, Session};
+use crate::{Input, Session};
 
 impl Session {
     /// Adds an input below a command. One that is no text is added as it is.

@@ -6,8 +6,8 @@ use porthole_model::provenance::Unrendered;
 use porthole_read::parse::issue::damage::{damaged_row, unused_failure};
 
 use crate::report::{BlockReport, SourceReport};
-use crate::session::selection::renderer;
-use crate::session::text::UNRENDERED;
+use crate::selection::renderer;
+use crate::text::UNRENDERED;
 
 /// Number of lines that could not be read and may hide a fault: those inside objects and tables, and those that show a failure.
 pub(super) fn unread_lines(sources: &[SourceReport]) -> usize {

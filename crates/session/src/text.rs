@@ -16,8 +16,8 @@ use porthole_read::parse::kube_context::KubeContext;
 use porthole_read::parse::reader::read_in;
 
 use crate::report::{BlockReport, SourceReport};
-use crate::session::source_report::source_report;
-use crate::session::stop::Stop;
+use crate::source_report::source_report;
+use crate::stop::Stop;
 
 /// Lines count as short where their average length in bytes is below this. YAML, the narrowest output of kubectl, has about 30.
 pub(super) const SHORT_LINE: usize = 12;

@@ -6,7 +6,7 @@ use porthole_base::tree::{Tree, Value, yaml};
 use porthole_model::build::Placement;
 use porthole_model::build::budget::Resource;
 
-use crate::session::preview::HEAD_LEN;
+use crate::preview::HEAD_LEN;
 
 /// Any other field changes or generates objects. `bases` is the old name for folders in `resources`.
 const PLAIN_FIELDS: [&str; 6] = ["apiVersion", "kind", "metadata", "namespace", "resources", "bases"];

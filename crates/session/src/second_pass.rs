@@ -15,8 +15,8 @@ use porthole_read::parse::formats::installer::is_failed_task;
 use porthole_read::parse::log::said::{message_of_line, truncate};
 use porthole_read::parse::log::shapes::line as log_line;
 
+use crate::Session;
 use crate::report::SourceReport;
-use crate::session::Session;
 
 /// In a longer text, nobody chose each line.
 const MAX_LINES: u32 = 40;

@@ -15,14 +15,14 @@ use porthole_read::ingest::unpack::Refusal;
 use porthole_read::ingest::unpack::{Limits, Refused, is_shared_file, unpack};
 use porthole_read::parse::kube_context::KubeContext;
 
+use crate::Input;
+use crate::preview::HEAD_LEN;
+use crate::progress::Progress;
 use crate::report::{SourceReport, UNREAD_REST};
-use crate::session::Input;
-use crate::session::preview::HEAD_LEN;
-use crate::session::progress::Progress;
-use crate::session::selection::{Choice, Selection, Skip, is_wanted, renderer, summary};
-use crate::session::source_report::source_report;
-use crate::session::stop::{Stop, cancelled};
-use crate::session::text::{Content, File, Outcome, Role, Settings, read_text};
+use crate::selection::{Choice, Selection, Skip, is_wanted, renderer, summary};
+use crate::source_report::source_report;
+use crate::stop::{Stop, cancelled};
+use crate::text::{Content, File, Outcome, Role, Settings, read_text};
 
 /// This many bytes of text are kept for quoting. Other texts are read again when one of their lines is needed.
 pub(super) const KEPT: usize = 64 * 1024 * 1024;

@@ -145,7 +145,7 @@ pub fn is_absent(answer: &[u8]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::Session;
+    use crate::Session;
 
     fn pod((namespace, name, node, is_ready): (&str, &str, &str, bool)) -> String {
         let state = if is_ready { "running: {}" } else { "waiting: {reason: ImagePullBackOff}" };

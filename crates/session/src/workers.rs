@@ -14,8 +14,8 @@ use porthole_model::build::budget::{Amounts, Resource};
 use porthole_model::build::detached::Detached;
 use porthole_read::ingest::decode::{HEAD, sniff};
 
-use crate::session::reading::{Reading, Scheduler};
-use crate::session::text::{Content, File, Outcome, Settings, read_text};
+use crate::reading::{Reading, Scheduler};
+use crate::text::{Content, File, Outcome, Settings, read_text};
 
 /// More workers would wait for the thread that unpacks. Each may use this fraction of the budget for one file.
 const MAX_WORKERS: usize = 4;

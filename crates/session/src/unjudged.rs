@@ -14,8 +14,8 @@ use porthole_read::parse::log::access::Request;
 use porthole_read::parse::log::line::Body;
 use porthole_read::parse::log::shapes::line;
 
+use crate::Session;
 use crate::report::{BlockReport, SourceReport};
-use crate::session::Session;
 
 /// This many lines of a block are searched for content, and this many are quoted.
 const MAX_SEARCHED_LINES: u32 = 20;

@@ -8,9 +8,9 @@ use porthole_base::phrase;
 use porthole_base::strings::folders_of;
 use porthole_model::provenance::Renderer;
 
-use crate::session::kustomize::{Kustomization, Roots};
-use crate::session::preview::{Output, begins_like_output, declares_objects, is_list};
-use crate::session::text::Role;
+use crate::kustomize::{Kustomization, Roots};
+use crate::preview::{Output, begins_like_output, declares_objects, is_list};
+use crate::text::Role;
 
 const SOURCE_CODE: &str = "bash bat bazel bzl c cc cjs cpp cs css cue dart ex exs go gotmpl gradle groovy h hcl j2 java js jsonnet jsx kt kts \
     less libsonnet lock lua mjs mod php pl proto ps1 py rb rego rs sass scala scss sh sql sum swift tf tfvars tmpl toml tpl ts tsx vue";

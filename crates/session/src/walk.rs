@@ -8,8 +8,8 @@ use porthole_read::ingest::sources::offset;
 use porthole_read::ingest::unpack::{Limits, unpack};
 use porthole_read::ingest::window::Window;
 
+use crate::Session;
 use crate::report::UNREAD_REST;
-use crate::session::Session;
 
 impl Session {
     /// Visits every line in order with its source index, line number and text. The text is cleaned and its secrets are masked.

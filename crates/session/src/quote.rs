@@ -9,7 +9,7 @@ use porthole_read::parse::outline::of_mount;
 use porthole_redact::hit::Found;
 use porthole_redact::masked;
 
-use crate::session::Session;
+use crate::Session;
 
 /// Longer lines are cut to the part around the span, because a whole JSON file can be one line.
 const LONG_LINE: usize = 400;

@@ -6,7 +6,7 @@ use porthole_model::cluster::Cluster;
 use porthole_model::comparison::masked_differences;
 use porthole_model::spec::Fingerprint;
 
-use crate::session::Session;
+use crate::Session;
 
 impl Session {
     pub(super) fn number_masks(&mut self, cluster: &Cluster) {

@@ -1,5 +1,8 @@
-//! A session holds the user's inputs and analyses them together.
+//! Holds the user's inputs, and runs the stages from bytes to a [`Report`]. [`collect`] builds the commands that fetch inputs.
+//!
+//! It must not know the layout, the page or any process. Start reading at [`Session::analyze`].
 
+pub mod collect;
 mod kustomize;
 mod masked;
 mod numbering;
@@ -9,6 +12,7 @@ mod progress;
 mod quote;
 mod reading;
 mod recurring;
+pub mod report;
 mod second_pass;
 mod selection;
 mod source_report;
@@ -46,13 +50,13 @@ use porthole_redact::literals::Literals;
 use porthole_redact::masked;
 use porthole_redact::scan::Scan;
 
+use crate::progress::{Callback, Progress};
+use crate::reading::{Reading, Scheduler, Sequential};
 use crate::report::excerpt::Totals;
 use crate::report::{Report, SourceReport, stop_notices};
-use crate::session::progress::{Callback, Progress};
-use crate::session::reading::{Reading, Scheduler, Sequential};
-use crate::session::selection::Selection;
-use crate::session::text::Settings;
-use crate::session::unread::{unread_lines, unrendered};
+use crate::selection::Selection;
+use crate::text::Settings;
+use crate::unread::{unread_lines, unrendered};
 
 /// A set of inputs, with the user's corrections and dismissals.
 #[derive(Default)]
