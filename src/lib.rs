@@ -47,15 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod explain; // explains objects, components, flags and terms
-
-#[doc(hidden)]
-pub mod compare; // compares two reports on one cluster
-
-#[doc(hidden)]
-pub mod whatif; // simulates failures and drains
-
-#[doc(hidden)]
 pub mod layout; // computes the geometry of diagrams and the rows of tables
 
 #[doc(hidden)]

@@ -6,11 +6,11 @@ use porthole_base::strings::truncate;
 use porthole_base::time::{Stamp, age};
 use porthole_base::visible::reveal_for_page;
 use porthole_base::{phrase, text};
+use porthole_explain::words::{ago, happened};
 use porthole_model::part::Section;
 use porthole_model::products;
 use porthole_model::records::record;
 
-use crate::explain::words::{ago, happened};
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::measure::SIGN_CHARS;
 use crate::layout::request::Grouping;

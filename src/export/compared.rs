@@ -5,8 +5,8 @@ use porthole_base::phrase;
 use porthole_base::text;
 use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_explain::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend};
 
-use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend};
 use crate::export::clean::printable;
 use crate::export::composer::{Composer, MAX_PROSE_CHARS};
 use crate::export::document::{Block, Command, Quotation};

@@ -5,9 +5,9 @@ use porthole_base::order::SharedSort;
 use porthole_base::{phrase, text};
 use porthole_diagnose::definition::Rule;
 use porthole_diagnose::rules::RULES;
+use porthole_explain::reference::entry::{CHECK, SHOWN_BY, WITHOUT, entry, needs};
+use porthole_explain::reference::topics;
 
-use crate::explain::reference::entry::{CHECK, SHOWN_BY, WITHOUT, entry, needs};
-use crate::explain::reference::topics;
 use crate::export::document::Block;
 
 const RULE_LIST: Text = text!("What Porthole checks", "Porthole 检查的问题");

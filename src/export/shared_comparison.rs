@@ -3,11 +3,11 @@
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
 use porthole_base::text;
+use porthole_explain::compare::compare;
 use porthole_read::ingest::link_format::Payload;
 use porthole_session::Session;
 use porthole_session::report::Report;
 
-use crate::compare::compare;
 use crate::export::compared::compose_comparison;
 use crate::export::document::Block;
 use crate::export::markdown::markdown;

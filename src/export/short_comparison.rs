@@ -1,8 +1,8 @@
 //! A comparison at the length of the short report.
 
 use porthole_base::i18n::Lang;
+use porthole_explain::compare::comparison::Comparison;
 
-use crate::compare::comparison::Comparison;
 use crate::export::compared::{Limits, compose_within};
 use crate::export::composer::Composer;
 use crate::export::document::Block;

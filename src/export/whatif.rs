@@ -3,13 +3,13 @@
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::finding::Step;
+use porthole_explain::whatif::failure::Failure;
+use porthole_explain::whatif::ranking::Point;
+use porthole_explain::whatif::{Course, Fate, Loss, Moment};
 use serde_json::{Value, json};
 
 use crate::export::composer::command;
 use crate::export::document::Block;
-use crate::whatif::failure::Failure;
-use crate::whatif::ranking::Point;
-use crate::whatif::{Course, Fate, Loss, Moment};
 
 /// Maximum number of single points of failure listed.
 const MAX_POINTS: usize = 12;

@@ -8,11 +8,10 @@ use porthole_base::span::Span;
 use porthole_base::text;
 use porthole_diagnose::result::finding;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_explain::journey::Journey;
+use porthole_explain::whatif::Course;
 use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
-
-use crate::explain::journey::Journey;
-use crate::whatif::Course;
 
 mod case;
 pub mod journeys;

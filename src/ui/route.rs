@@ -8,6 +8,7 @@ use std::rc::Rc;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
+use porthole_explain::whatif::failure::Failure;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
 
@@ -16,7 +17,6 @@ use crate::ui::lesson::class_route::ClassRoute;
 use crate::ui::lesson::question_set::QuestionSet;
 use crate::ui::state::view::View;
 use crate::ui::table::state::TableState;
-use crate::whatif::failure::Failure;
 
 /// The contents of a URL fragment. A field is `None` or empty if its part is missing or invalid.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -287,8 +287,9 @@ pub fn decode(piece: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_explain::whatif::failure::What;
+
     use super::*;
-    use crate::whatif::failure::What;
 
     fn every_part() -> Vec<PartId> {
         let mut parts = vec![PartId::Kubectl, PartId::Endpoint, PartId::Quorum, PartId::NotShown];

@@ -8,8 +8,13 @@ use crate::support::prose::is_han;
 use crate::support::source::{Source, sources};
 
 /// The code that must not depend on wording, as path prefixes. `crates/diagnose/src/render` is exempt.
-const LOGIC: [&str; 5] =
-    ["crates/diagnose/src/", "crates/model/src/query/", "crates/session/src/report.rs", "src/compare/follow_up.rs", "src/link"];
+const LOGIC: [&str; 5] = [
+    "crates/diagnose/src/",
+    "crates/model/src/query/",
+    "crates/session/src/report.rs",
+    "crates/explain/src/compare/follow_up.rs",
+    "src/link",
+];
 
 /// Code that two rules share belongs in `model` or in `diagnose::families`.
 #[test]

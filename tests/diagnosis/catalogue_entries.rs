@@ -206,7 +206,7 @@ fn an_alias_leads_to_the_entry_that_replaced_it() {
         for alias in &definition.aliases {
             assert!(names.insert(alias.clone()), "{alias} stands for two things");
             assert_eq!(entry(alias).map(|it| it.id), Some(definition.id.as_str()));
-            assert!(porthole::explain::reference::entry::entry(alias).is_some(), "{alias} is not in the reference");
+            assert!(porthole_explain::reference::entry::entry(alias).is_some(), "{alias} is not in the reference");
         }
         // These lists are compared with the ids of findings, which are never aliases.
         for id in definition.superseded_by.iter().chain(&definition.covers) {

@@ -3,8 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use porthole::compare::compare;
-use porthole::compare::comparison::{Comparison, KnownBy, ObjectChange, Trend};
 use porthole::export::compared::compose_comparison;
 use porthole::export::line::Line;
 use porthole::export::text::text;
@@ -17,6 +15,8 @@ use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_explain::compare::compare;
+use porthole_explain::compare::comparison::{Comparison, KnownBy, ObjectChange, Trend};
 use porthole_session::Session;
 use porthole_session::report::Report;
 use proptest::prelude::*;

@@ -1,8 +1,8 @@
 //! The incident view for the inputs of rules: the state of each step, hop and pod.
 
-use porthole::explain::incident::selection::groups_about;
-use porthole::explain::incident::{Form, Group, Item, State, picture};
-use porthole::explain::panel::explain;
+use porthole_explain::incident::selection::groups_about;
+use porthole_explain::incident::{Form, Group, Item, State, picture};
+use porthole_explain::panel::explain;
 use porthole_model::part::PartId;
 use porthole_session::Session;
 

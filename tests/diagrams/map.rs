@@ -1,7 +1,6 @@
 //! What the application map shows, and how it is laid out. `map_rules.rs` has the rules that hold for every input.
 
 use porthole::Lang;
-use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::export::picture::poster::Poster;
 use porthole::layout::diagram::{DiagramRequest, draw};
@@ -10,6 +9,7 @@ use porthole::layout::scene::face::Symbol;
 use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::teach::examples::PREVIEW;
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_explain::panel::explain;
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 

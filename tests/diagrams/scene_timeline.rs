@@ -1,6 +1,5 @@
 //! The timeline, for inputs of any size.
 
-use porthole::explain::panel::explain;
 use porthole::layout::geometry::Rect;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
@@ -9,6 +8,7 @@ use porthole::ui::route::{parse_part, part_word};
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
+use porthole_explain::panel::explain;
 use porthole_model::event::Event;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;

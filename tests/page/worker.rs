@@ -1,7 +1,5 @@
 //! The worker: its answers reach the page unchanged, and depend only on the inputs that it has read.
 
-use porthole::explain::explanation::Explanation;
-use porthole::explain::panel::explain;
 use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
@@ -13,6 +11,8 @@ use porthole::ui::worker::protocol::{AnalysisOptions, Request, Response, decode,
 use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::{WorkerState, sample};
 use porthole_base::i18n::Lang;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::panel::explain;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -1,6 +1,5 @@
 //! The link for one incident gives the sender's answer, and fits into a chat message.
 
-use porthole::explain::panel::explain;
 use porthole::export::captions::caption_text;
 use porthole::export::compose::summary::summary;
 use porthole::export::line::Line;
@@ -10,6 +9,7 @@ use porthole::layout::request::LayoutRequest;
 use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
+use porthole_explain::panel::explain;
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 use porthole_session::report::excerpt::is_incident_excerpt;

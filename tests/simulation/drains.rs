@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use porthole::whatif::{DrainVerdict, drain_verdict};
+use porthole_explain::whatif::{DrainVerdict, drain_verdict};
 
 use super::whatif::verdict_word;
 use crate::support;

@@ -23,9 +23,9 @@
 use std::path::Path;
 
 use porthole::teach::examples::EXAMPLES;
-use porthole::whatif::failure::{Failure, read};
-use porthole::whatif::ranking::{Point, single_points};
-use porthole::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict};
+use porthole_explain::whatif::failure::{Failure, read};
+use porthole_explain::whatif::ranking::{Point, single_points};
+use porthole_explain::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict};
 use porthole_model::cluster::Cluster;
 
 use crate::support;

@@ -1,8 +1,8 @@
 //! The overview of the lesson's cluster, with all outputs and with some missing.
 
-use crate::support::seed::{SEED, report};
+use porthole_explain::overview::{Fact, overview};
 
-use porthole::explain::overview::{Fact, overview};
+use crate::support::seed::{SEED, report};
 
 fn facts_of(names: &[&str]) -> Vec<Fact> {
     overview(&report(names).cluster)

@@ -1,10 +1,10 @@
 //! The explanation of each part of the lesson's cluster, with all outputs and with some missing.
 
-use porthole::explain::explanation::Explanation;
-use porthole::explain::explanation::Verdict::{Good, Notable, Plain};
-use porthole::explain::inspection::Inspection;
-use porthole::explain::panel::explain;
 use porthole_base::kind::Kind;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::explanation::Verdict::{Good, Notable, Plain};
+use porthole_explain::inspection::Inspection;
+use porthole_explain::panel::explain;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
 use porthole_session::report::Report;
@@ -296,7 +296,7 @@ fn manifests_have_facts_and_links() {
     assert!(!format!("{web:?}").contains("hunter2"));
     assert_eq!(settings.status.map(|it| it.text.en).as_deref(), Some("not pasted"));
     assert_eq!(web.targets, ["web:80"]);
-    let answer = porthole::explain::connection::connection(&report.cluster, &web.caller.expect("a workload"), "web:81");
+    let answer = porthole_explain::connection::connection(&report.cluster, &web.caller.expect("a workload"), "web:81");
     assert_eq!(answer.passes, Some(false), "{}", answer.title.en);
 }
 

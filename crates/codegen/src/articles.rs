@@ -1,4 +1,4 @@
-//! Converts the articles in `src/explain/articles/`. The name of a file is the id of its article.
+//! Converts the articles in `crates/explain/src/articles/`. The name of a file is the id of its article.
 
 use serde::Deserialize;
 

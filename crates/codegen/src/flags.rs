@@ -1,4 +1,4 @@
-//! Converts the flag tables in `src/explain/flags/`.
+//! Converts the flag tables in `crates/explain/src/flags/`.
 
 use serde::Deserialize;
 

@@ -1,4 +1,4 @@
-//! Converts `src/explain/glossary.yaml`.
+//! Converts `crates/explain/src/glossary.yaml`.
 
 use serde::Deserialize;
 

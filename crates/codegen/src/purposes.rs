@@ -1,4 +1,4 @@
-//! Converts `src/explain/purposes.yaml`.
+//! Converts `crates/explain/src/purposes.yaml`.
 
 use serde::Deserialize;
 

@@ -7,6 +7,8 @@ use porthole_base::kind::Kind;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_diagnose::advise::change::describe_rollout;
+use porthole_explain::inspection::Value;
+use porthole_explain::panel::explain;
 use porthole_model::cluster::Cluster;
 use porthole_model::identity::whole_of;
 use porthole_model::object_ref::ObjectRef;
@@ -15,8 +17,6 @@ use porthole_model::rollout::Rollouts;
 use porthole_model::spec::Node;
 use porthole_session::report::Report;
 
-use crate::explain::inspection::Value;
-use crate::explain::panel::explain;
 use crate::export::clean::printable;
 use crate::export::compose::assistant::Source;
 use crate::export::composer::{Composer, MAX_QUOTED_CHARS};

@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::Lang;
 use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_explain::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend};
 use serde_json::{Value, json};
 
-use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend};
 use crate::export::json::{evidence, object};
 use crate::export::line::Quote;
 use crate::export::words::severity_id;

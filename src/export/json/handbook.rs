@@ -3,9 +3,8 @@
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::order::SharedSort;
 use porthole_diagnose::rules::RULES;
+use porthole_explain::reference::entry::{entry, needs};
 use serde_json::{Value, json};
-
-use crate::explain::reference::entry::{entry, needs};
 
 /// Every rule, by id.
 pub fn rules_json(lang: Lang) -> Value {

@@ -6,10 +6,10 @@ use porthole_base::phrase;
 use porthole_base::text;
 use porthole_diagnose::recovery::State;
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_explain::compare::comparison::{Difference, ObjectChange, Trend};
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::export::picture::fates::Fates;
 use crate::export::picture::mark::Mark;
 use crate::layout::scene::{Format, Health, Part, Shape};
@@ -178,7 +178,7 @@ mod tests {
 
     #[test]
     fn a_new_pod_appears_when_the_old_one_is_replaced() {
-        use crate::whatif::Fate;
+        use porthole_explain::whatif::Fate;
 
         let pod = ObjectRef::pod(Some("shop"), "cart");
         let id = PartId::Group { by: "arrival".to_owned(), name: "shop/cart".to_owned() };

@@ -8,14 +8,14 @@ use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::text;
+use porthole_explain::compare::comparison::Trend;
+use porthole_explain::whatif::{Course, Fate};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::compare::comparison::Trend;
 use crate::export::picture::mark::Mark;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::scene::Part;
-use crate::whatif::{Course, Fate};
 
 /// The fate of each affected object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

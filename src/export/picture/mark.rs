@@ -1,8 +1,7 @@
 //! The badge that a comparison or a what-if puts on a part.
 
 use porthole_base::i18n::{Lang, Phrase};
-
-use crate::compare::comparison::Trend;
+use porthole_explain::compare::comparison::Trend;
 
 /// A badge on a part.
 #[derive(Clone, Debug, PartialEq, Eq)]

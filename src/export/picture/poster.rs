@@ -89,7 +89,7 @@ impl Poster {
     }
 
     /// Makes it the picture of a comparison. `is_older` says that its scene is the earlier side.
-    pub fn show_changes(&mut self, comparison: &crate::compare::comparison::Comparison, is_older: bool) {
+    pub fn show_changes(&mut self, comparison: &porthole_explain::compare::comparison::Comparison, is_older: bool) {
         let side = if is_older { phrase!("Before", "之前") } else { phrase!("After", "之后") };
         let title = printable(&comparison.headline.get(self.lang).replace('`', ""), MAX_TEXT_CHARS);
         (self.texts, self.steps) = (vec![format!("Porthole · {}", side.get(self.lang)), title], Vec::new());

@@ -12,13 +12,13 @@ mod replicas;
 mod subject;
 
 use porthole_base::i18n::Text;
+use porthole_explain::incident::State;
 use porthole_model::object_ref::ObjectRef;
 
 use self::panel::{Panel, Strip};
 pub(super) use self::reason::{Reason, add_reason};
 use self::subject::Subject;
 pub(super) use self::subject::only_workload;
-use crate::explain::incident::State;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{GAP, HEADING, PAD, group, words};

@@ -1,9 +1,9 @@
 //! The card for a cause that is absent from the cluster, such as a network plugin that was never installed.
 
 use porthole_base::phrase;
+use porthole_explain::articles::article_for;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::explain::articles::article_for;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;

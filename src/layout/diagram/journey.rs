@@ -1,8 +1,8 @@
 //! The parts that a command or a request passes, with the cards and lines of the levels and more room between them.
 
+use porthole_explain::journey::{Actor, Hop, Journey};
 use porthole_model::part::PartId;
 
-use crate::explain::journey::{Actor, Hop, Journey};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{HEADING, HIGH, PAD, group, words};

@@ -4,8 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::time::Stamp;
 use porthole_diagnose::views::moments::{KeyMoment, When};
-
-use crate::explain::words::ago;
+use porthole_explain::words::ago;
 
 /// Moments that are all closer together than this get seconds.
 const SHORT_SPAN_SECS: i64 = 600;

@@ -2,9 +2,9 @@
 
 use porthole_base::scan;
 use porthole_base::strings::LEFT_OUT;
+use porthole_explain::flags;
 use porthole_redact::random::is_uuid;
 
-use crate::explain::flags;
 use crate::link::facts::{FieldType, field_type, is_annotation, is_mask, is_number, is_selector_key, is_word, plain_key};
 use crate::link::quotes::{Found, Occurrence, QuoteKind};
 use crate::link::reduce::fields::{key_and_value, unquoted};

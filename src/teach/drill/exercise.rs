@@ -8,12 +8,12 @@ use porthole_base::time::age;
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::finding::Finding;
 use porthole_diagnose::result::incident::Incident;
+use porthole_explain::incident::{Form, State, picture};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::workload::workload_name;
 use porthole_session::report::Report;
 use serde::{Deserialize, Serialize};
 
-use crate::explain::incident::{Form, State, picture};
 use crate::teach::drill::Drill;
 use crate::teach::drill::answer::Outcome;
 use crate::teach::drill::choices::{Choice, Facts, NOTHING, OWN, SYMPTOM, choices};

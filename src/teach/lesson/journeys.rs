@@ -5,18 +5,18 @@ mod faults;
 mod request;
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_explain::journey::{Actor, Hop, Journey, Station, Subject};
+use porthole_explain::whatif::failure::Failure;
+use porthole_explain::whatif::known::Known;
+use porthole_explain::whatif::survivors::Survivors;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::products;
 use porthole_session::report::Report;
 
-use crate::explain::journey::{Actor, Hop, Journey, Station, Subject};
 use crate::teach::drill::kubectl::print::{Row, aligned};
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::texts::filled;
-use crate::whatif::failure::Failure;
-use crate::whatif::known::Known;
-use crate::whatif::survivors::Survivors;
 
 pub fn journey(report: &Report, subject: Subject, failures: &[Failure]) -> Journey {
     let known = Known::new(&report.cluster);
@@ -58,11 +58,11 @@ fn printed(command: &str, cells: &[(&str, &str)]) -> String {
 
 #[cfg(test)]
 mod tests {
+    use porthole_explain::whatif::failure::What;
     use porthole_session::Session;
 
     use super::*;
     use crate::teach::gallery::lesson;
-    use crate::whatif::failure::What;
 
     const NEW_CLUSTER: &str =
         "$ kubectl get nodes\nNAME   STATUS     ROLES           AGE   VERSION\ncp     NotReady   control-plane   2m    v1.34.1\n";

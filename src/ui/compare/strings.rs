@@ -3,8 +3,7 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::recovery::outcome::Outcome;
-
-use crate::compare::comparison::{Chapter, KnownBy};
+use porthole_explain::compare::comparison::{Chapter, KnownBy};
 
 pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
 pub const HOW: Text = text!(
@@ -72,9 +71,9 @@ mod tests {
     use porthole_base::i18n::Phrase;
     use porthole_diagnose::recovery::outcome::Outcome;
     use porthole_diagnose::result::finding::Severity;
+    use porthole_explain::compare::comparison::{Chapter, Trend};
 
     use super::tally;
-    use crate::compare::comparison::{Chapter, Trend};
 
     fn chapter(fate: Outcome) -> Chapter {
         Chapter { fate, trend: Trend::Neutral, severity: Severity::Warning, headline: Phrase::default(), points: Vec::new() }

@@ -3,10 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_explain::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend};
 use porthole_model::object_ref::ObjectRef;
 use yew::prelude::*;
 
-use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend};
 use crate::ui::compare::strings;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};

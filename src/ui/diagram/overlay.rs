@@ -3,11 +3,11 @@
 use porthole_base::i18n::Lang;
 use porthole_base::phrase;
 use porthole_base::visible::reveal_for_page;
+use porthole_explain::purpose::purpose;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::explain::purpose::purpose;
 use crate::export::captions::caption_text;
 use crate::export::edge_purposes::line;
 use crate::export::picture::chain::{RADIUS, Step, arrows, number, numbers};

@@ -1,9 +1,9 @@
 //! The SVG content of a scene. It does not depend on the camera, so panning and zooming do not render it again.
 
 use porthole_base::i18n::Lang;
+use porthole_explain::purpose::purpose;
 use yew::prelude::*;
 
-use crate::explain::purpose::purpose;
 use crate::export::picture::locate::Located;
 use crate::export::svg::edge::edge_in;
 use crate::export::svg::labels::label;

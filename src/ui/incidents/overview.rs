@@ -3,9 +3,9 @@
 use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_explain::overview::Fact;
 use yew::prelude::*;
 
-use crate::explain::overview::Fact;
 use crate::ui::context::App;
 use crate::ui::inspector::strings as details;
 use crate::ui::state::msg::Msg;

@@ -6,9 +6,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::text;
 use porthole_diagnose::result::incident::Incident;
+use porthole_explain::words::ago;
 use yew::prelude::*;
 
-use crate::explain::words::ago;
 use crate::ui::context::App;
 use crate::ui::widgets::prose::prose;
 

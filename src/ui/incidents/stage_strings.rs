@@ -2,8 +2,7 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
-
-use crate::explain::incident::State;
+use porthole_explain::incident::State;
 
 /// The name of a state, for screen readers.
 pub const fn state(state: State) -> Text {

@@ -3,12 +3,12 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_explain::incident::selection::groups_about;
+use porthole_explain::incident::{Form, Group, Item, State};
+use porthole_explain::inspection::Inspection;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::explain::incident::selection::groups_about;
-use crate::explain::incident::{Form, Group, Item, State};
-use crate::explain::inspection::Inspection;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::stage_strings;

@@ -1,9 +1,9 @@
 //! The facts of the selected part: named fields and lists, whose links select other parts.
 
 use porthole_base::i18n::Text;
+use porthole_explain::inspection::{FactSection, Field, Tone, Value};
 use yew::prelude::*;
 
-use crate::explain::inspection::{FactSection, Field, Tone, Value};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::inspector::strings as details;

@@ -1,18 +1,18 @@
 //! The top of the inspector: what the part is for, with folds for what fails without it and for its configuration.
 
 use porthole_base::kind::Kind;
+use porthole_explain::article::Article;
+use porthole_explain::articles::article_about;
+use porthole_explain::components::facts;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::purpose::purpose;
+use porthole_explain::reference::entry::CHECK;
+use porthole_explain::reference::topic;
 use porthole_model::part::PartId;
 use porthole_model::products;
 use porthole_model::records::record;
 use yew::prelude::*;
 
-use crate::explain::article::Article;
-use crate::explain::articles::article_about;
-use crate::explain::components::facts;
-use crate::explain::explanation::Explanation;
-use crate::explain::purpose::purpose;
-use crate::explain::reference::entry::CHECK;
-use crate::explain::reference::topic;
 use crate::ui::context::App;
 use crate::ui::inspector::strings as details;
 use crate::ui::widgets::flags::flags;

@@ -2,12 +2,12 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_explain::connection::{Check, Connection};
+use porthole_explain::inspection::{Inspection, Tone};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::explain::connection::{Check, Connection};
-use crate::explain::inspection::{Inspection, Tone};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::inspector::facts::sign;

@@ -3,9 +3,9 @@
 use porthole_base::span::Span;
 use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::result::incident::Incident;
+use porthole_explain::inspection::{EventRow, Excerpt, Tone};
 use yew::prelude::*;
 
-use crate::explain::inspection::{EventRow, Excerpt, Tone};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::inspector::facts::sign;

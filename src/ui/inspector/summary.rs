@@ -1,12 +1,12 @@
 //! The first tab of the inspector: findings, facts, evidence, the explanation, and what-if.
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_explain::article::Article;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::reference::entry::{CHECK, WITHOUT};
+use porthole_explain::reference::topic;
 use yew::prelude::*;
 
-use crate::explain::article::Article;
-use crate::explain::explanation::Explanation;
-use crate::explain::reference::entry::{CHECK, WITHOUT};
-use crate::explain::reference::topic;
 use crate::ui::compare::view::of_selected;
 use crate::ui::context::App;
 use crate::ui::incidents::finding_note::finding_note;

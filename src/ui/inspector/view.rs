@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use porthole_explain::explanation::Explanation;
+use porthole_explain::inspection::Inspection;
 use yew::prelude::*;
 
-use crate::explain::explanation::Explanation;
-use crate::explain::inspection::Inspection;
 use crate::layout::diagram::level::Level;
 use crate::ui::context::App;
 use crate::ui::ids::INSPECTOR;

@@ -3,10 +3,10 @@
 use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::result::finding;
 use porthole_diagnose::result::finding::Place;
+use porthole_explain::reference::entry::entry;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::explain::reference::entry::entry;
 use crate::export::picture::changes::Marks;
 use crate::layout::scene::Part;
 use crate::teach::lesson::Step;

@@ -1,11 +1,11 @@
 //! The explanation of a card that is selected during a class.
 
 use porthole_base::i18n::Phrase;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::purpose::purpose;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::explain::explanation::Explanation;
-use crate::explain::purpose::purpose;
 use crate::layout::scene::Health;
 use crate::teach::lesson::Step;
 use crate::ui::context::App;

@@ -2,10 +2,11 @@
 
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_explain::journey::{Actor, Hop, Journey, Subject};
+use porthole_explain::whatif::failure::{Failure, What, question};
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::explain::journey::{Actor, Hop, Journey, Subject};
 use crate::export::picture::changes::Marks;
 use crate::export::svg::parts::content;
 use crate::layout::diagram::journey::{draw, part_of};
@@ -20,7 +21,6 @@ use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::widgets::fetched::use_fetched;
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
-use crate::whatif::failure::{Failure, What, question};
 
 const COLUMN: &str = "journey";
 const MIN_WIDE_WINDOW: f64 = 600.0;

@@ -5,11 +5,11 @@ use std::cmp::Reverse;
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::visible::reveal_for_page;
+use porthole_explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
+use porthole_explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
-use crate::explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
 use crate::export::captions::caption_text;
 use crate::export::edge_purposes::node_of;
 use crate::layout::scene::{Part, Shape};

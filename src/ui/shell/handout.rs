@@ -32,7 +32,7 @@ pub fn handout(app: &App) -> Html {
     let diagnosis = &analysis.brief.diagnosis;
     let scene = app.state.scene().unwrap_or_else(|| Sheet(analysis.scene.clone()));
     let (_, notes) = diagnosis.of_no_incident();
-    let fact = |it: &crate::explain::overview::Fact| html! { <div><dt>{ app.p(&it.label) }</dt><dd>{ app.p(&it.value) }</dd></div> };
+    let fact = |it: &porthole_explain::overview::Fact| html! { <div><dt>{ app.p(&it.label) }</dt><dd>{ app.p(&it.value) }</dd></div> };
     html! {
         <article key="handout" class="handout">
             <h1>{ app.t(page::RESULT) }{ " " }{ &analysis.brief.called }</h1>

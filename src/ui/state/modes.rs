@@ -1,6 +1,7 @@
 //! Opens and closes what covers the diagnosis.
 
-use crate::explain::journey::Subject;
+use porthole_explain::journey::Subject;
+
 use crate::ui::state::AppState;
 
 impl AppState {

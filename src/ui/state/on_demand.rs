@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use porthole_base::order::Set;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::incident::Group;
+use porthole_explain::whatif::Course;
+use porthole_explain::whatif::failure::Failure;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::explain::explanation::Explanation;
-use crate::explain::incident::Group;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::table::{Rows, RowsRequest};
@@ -19,8 +21,6 @@ use crate::ui::lesson::homework::without_states;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Overlay, Run};
 use crate::ui::worker::sharing::DrillOrder;
-use crate::whatif::Course;
-use crate::whatif::failure::Failure;
 
 /// The details fetched for the current result. Most are stored with their request, and stay until the next response so that
 /// nothing flickers.

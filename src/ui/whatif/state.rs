@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use porthole_base::kind::Kind;
+use porthole_explain::whatif::failure::Failure;
+use porthole_explain::whatif::{Course, Fate, Moment};
 use porthole_model::object_ref::ObjectRef;
 
 use crate::export::picture::changes::Marks;
 use crate::export::picture::fates::Fates;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
-use crate::whatif::failure::Failure;
-use crate::whatif::{Course, Fate, Moment};
 
 /// Number of ticks between two moments, regardless of the simulated time between them.
 const TICKS_PER_MOMENT: u32 = 16;

@@ -2,8 +2,7 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
-
-use crate::whatif::failure::What;
+use porthole_explain::whatif::failure::What;
 
 pub const HEADING: Text = text!("What if something fails?", "如果发生故障？");
 pub const THIS: Text = text!("What if this fails?", "如果它发生故障？");

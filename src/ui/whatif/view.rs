@@ -1,6 +1,8 @@
 //! The what-if column: the clock, the sequence of events, and what still works.
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_explain::whatif::failure::{Failure, What};
+use porthole_explain::whatif::{Course, Moment, clock};
 use porthole_model::part::PartId;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -16,8 +18,6 @@ use crate::ui::whatif::state::{WhatIf, WhatIfMsg, begun, last_tick, seconds, tic
 use crate::ui::whatif::strings;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::prose::prose;
-use crate::whatif::failure::{Failure, What};
-use crate::whatif::{Course, Moment, clock};
 
 /// Maximum number of nodes offered by name. The others can be selected in the diagram.
 const MAX_NODES: usize = 12;

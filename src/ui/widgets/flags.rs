@@ -1,9 +1,9 @@
 //! The flags of a component, each of which unfolds to its meaning.
 
 use porthole_base::visible::reveal_for_page;
+use porthole_explain::explanation::{FlagNote, Verdict};
 use yew::prelude::*;
 
-use crate::explain::explanation::{FlagNote, Verdict};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::inspector::strings as details;

@@ -2,9 +2,8 @@
 
 use std::cell::RefCell;
 
+use porthole_explain::reference::terms;
 use yew::prelude::*;
-
-use crate::explain::reference::terms;
 
 /// A word of up to this length fits into a line of the column.
 const MAX_WORD_LEN: usize = 28;

@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::Text;
 use porthole_diagnose::result::finding::{Confidence, Severity};
+use porthole_explain::compare::comparison::Trend;
 use yew::prelude::*;
 
-use crate::compare::comparison::Trend;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;

@@ -2,11 +2,11 @@
 
 use std::borrow::Cow;
 
+use porthole_explain::compare::compare;
+use porthole_explain::compare::comparison::Comparison;
 use porthole_session::Session;
 use porthole_session::report::{Report, SourceReport};
 
-use crate::compare::compare;
-use crate::compare::comparison::Comparison;
 use crate::ui::worker::protocol::AnalysisOptions;
 use crate::ui::worker::report_summary::ReportSummary;
 

@@ -5,15 +5,17 @@
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_explain::connection::Connection;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::incident::Group;
+use porthole_explain::whatif::Course;
+use porthole_explain::whatif::failure::Failure;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::hit::Tally;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::explain::connection::Connection;
-use crate::explain::explanation::Explanation;
-use crate::explain::incident::Group;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
@@ -25,8 +27,6 @@ use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::worker::further_input::{Examined, Screen};
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::sharing::{Review, SharedPicture, SharingRequest};
-use crate::whatif::Course;
-use crate::whatif::failure::Failure;
 
 /// A message from the page to the worker. Most variants call the method of the same name on `WorkerState`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -109,7 +109,7 @@ pub enum Request {
     },
     Sharing(SharingRequest),
     Log(crate::ui::logs::reader::PageRequest),
-    Journey(crate::explain::journey::Subject, Vec<Failure>),
+    Journey(porthole_explain::journey::Subject, Vec<Failure>),
 }
 
 /// The worker's answer to one [`Request`]. It borrows from the report when it is encoded, and owns its data when it is decoded.
@@ -143,7 +143,7 @@ pub enum Response<'a> {
     DrillReply(Reply),
     Completions(Vec<String>),
     Log(crate::ui::logs::reader::Page),
-    Journey(crate::explain::journey::Journey),
+    Journey(porthole_explain::journey::Journey),
     Picture(Box<SharedPicture>),
 }
 

@@ -11,15 +11,14 @@ use porthole_diagnose::views::glance::incident_age;
 use porthole_diagnose::views::moments;
 use porthole_diagnose::views::moments::KeyMoment;
 use porthole_diagnose::views::search::Search;
+use porthole_explain::compare::comparison::Comparison;
+use porthole_explain::overview::{Fact, overview, properties};
+use porthole_explain::whatif::ranking::{MOST, Point, single_points};
 use porthole_model::cluster::Cluster;
 use porthole_model::moment::all_moments;
 use porthole_session::report::excerpt::is_excerpt;
 use porthole_session::report::{Report, SourceReport, understood};
 use serde::{Deserialize, Serialize};
-
-use crate::compare::comparison::Comparison;
-use crate::explain::overview::{Fact, overview, properties};
-use crate::whatif::ranking::{MOST, Point, single_points};
 
 /// How many incidents get an age. Each takes a search through the events.
 const MAX_DATED_INCIDENTS: usize = 20;

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_explain::compare::compare;
+use porthole_explain::compare::comparison::Comparison;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::{HideOptions, Replacement};
 use porthole_session::report::{Report, stop_notices};
 use serde::{Deserialize, Serialize};
 
-use crate::compare::compare;
-use crate::compare::comparison::Comparison;
 use crate::export::compose::assistant::{Source, assistant_text, size_with_paste};
 use crate::export::compose::compose;
 use crate::export::markdown::markdown;

@@ -6,6 +6,14 @@ use std::ops::ControlFlow;
 
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::visible::reveal_for_page;
+use porthole_explain::compare::follow_up::Conversation;
+use porthole_explain::connection::{Connection, connection};
+use porthole_explain::explanation::Explanation;
+use porthole_explain::find::find;
+use porthole_explain::incident::{self as fault, Group};
+use porthole_explain::panel::explain;
+use porthole_explain::whatif::failure::Failure;
+use porthole_explain::whatif::{self, Course};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::object_ref::is_placeholder;
 use porthole_read::ingest::origin::Origin;
@@ -14,12 +22,6 @@ use porthole_redact::masks::Masks;
 use porthole_session::Session;
 use porthole_session::report::Report;
 
-use crate::compare::follow_up::Conversation;
-use crate::explain::connection::{Connection, connection};
-use crate::explain::explanation::Explanation;
-use crate::explain::find::find;
-use crate::explain::incident::{self as fault, Group};
-use crate::explain::panel::explain;
 use crate::export::json::json;
 use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::request::LayoutRequest;
@@ -39,8 +41,6 @@ use crate::ui::worker::prepared::Prepared;
 use crate::ui::worker::protocol;
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::storable::storable;
-use crate::whatif::failure::Failure;
-use crate::whatif::{self, Course};
 
 /// Longer lines are truncated for display, because a whole JSON file can be one line.
 const MAX_LINE_CHARS: usize = 4_000;

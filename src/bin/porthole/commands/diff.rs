@@ -2,8 +2,6 @@
 
 use std::ffi::OsStr;
 
-use porthole::compare::compare;
-use porthole::compare::comparison::Comparison;
 use porthole::export::clean::printable;
 use porthole::export::compared::compose_comparison;
 use porthole::export::json::compared::compared_json;
@@ -16,6 +14,8 @@ use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::finding::Severity;
+use porthole_explain::compare::compare;
+use porthole_explain::compare::comparison::Comparison;
 use porthole_session::Session;
 use porthole_session::report::Report;
 

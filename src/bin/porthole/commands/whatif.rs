@@ -2,11 +2,11 @@
 
 use porthole::export::whatif;
 use porthole::link::outgoing::Outgoing;
-use porthole::whatif::course;
-use porthole::whatif::failure::read;
-use porthole::whatif::ranking::single_points;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
+use porthole_explain::whatif::course;
+use porthole_explain::whatif::failure::read;
+use porthole_explain::whatif::ranking::single_points;
 
 use super::{Command, LARGEST_CLUSTER, PATHS, Table};
 use crate::NOT_KUBECTL;

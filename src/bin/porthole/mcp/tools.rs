@@ -1,6 +1,5 @@
 //! The tools of the MCP server. Their descriptions and errors are for a model, and are in English only.
 
-use porthole::explain::find::find;
 use porthole::export::clean::printable;
 use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text, incident_blocks};
 use porthole::export::compose::object::{object_blocks, object_of_line};
@@ -10,6 +9,7 @@ use porthole::link::outgoing::Outgoing;
 use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole_base::kind::Kind;
 use porthole_diagnose::reach::reach;
+use porthole_explain::find::find;
 use porthole_model::object_ref::ObjectRef;
 use porthole_session::Session;
 use porthole_session::report::Report;

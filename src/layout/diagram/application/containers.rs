@@ -7,6 +7,8 @@ use porthole_base::span::Seen;
 use porthole_base::time::age;
 use porthole_base::{phrase, text};
 use porthole_diagnose::families::probes::budget_of;
+use porthole_explain::incident::State;
+use porthole_explain::incident::stage::Stage;
 use porthole_model::part::PartId;
 use porthole_model::pod::{Container, is_token_path};
 use porthole_model::probe::without_thresholds;
@@ -14,8 +16,6 @@ use porthole_model::quantity::milli;
 use porthole_model::query::pods::pod_status;
 use porthole_model::spec::{ContainerPort, Node};
 
-use crate::explain::incident::State;
-use crate::explain::incident::stage::Stage;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::replicas::requests;
 use crate::layout::diagram::application::subject::Subject;

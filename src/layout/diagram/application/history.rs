@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::strings::shorten;
+use porthole_explain::incident::start::sources;
+use porthole_explain::words::ago;
 use porthole_model::statement::{Carrier, Statement};
 
-use crate::explain::incident::start::sources;
-use crate::explain::words::ago;
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;
 use crate::layout::diagram::card::ObjectCard;

@@ -3,6 +3,7 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_explain::incident::dependencies::missing;
 use porthole_model::graph::Relation;
 use porthole_model::identity::whole_of;
 use porthole_model::object_ref::ObjectRef;
@@ -10,7 +11,6 @@ use porthole_model::part::PartId;
 use porthole_model::rollout::{Rollouts, revision_of};
 use porthole_model::spec::{Node, Selector};
 
-use crate::explain::incident::dependencies::missing;
 use crate::layout::diagram::application::containers::{cannot_pull, containers};
 use crate::layout::diagram::application::panel::Panel;
 use crate::layout::diagram::application::subject::Subject;

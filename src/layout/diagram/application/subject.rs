@@ -7,15 +7,15 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
 use porthole_diagnose::read::scheduler::{Refusal, refusal};
+use porthole_explain::incident::State;
+use porthole_explain::incident::stage::{Stage, failed_stage};
+use porthole_explain::incident::start::{sources, stage_of, states};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 use porthole_model::statement::{Carrier, Statement};
 
-use crate::explain::incident::State;
-use crate::explain::incident::stage::{Stage, failed_stage};
-use crate::explain::incident::start::{sources, stage_of, states};
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;

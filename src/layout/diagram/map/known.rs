@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_explain::components::peer;
 use porthole_model::part::PartId;
 use porthole_model::records::record;
 
-use crate::explain::components::peer;
 use crate::layout::diagram::card::ObjectCard;
 use crate::layout::diagram::chips::words;
 use crate::layout::diagram::map::arrows::Arrow;

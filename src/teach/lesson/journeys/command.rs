@@ -1,20 +1,20 @@
 //! From `kubectl create deployment` to a ready pod. The calls to the API server and the outputs follow an audit log and a watch of
-//! Kubernetes 1.34. For the order on the node, see `src/explain/incident/start.rs`.
+//! Kubernetes 1.34. For the order on the node, see `crates/explain/src/incident/start.rs`.
 
 mod obstacles;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_explain::journey::{Actor, Area, Hop, Journey};
+use porthole_explain::whatif::survivors::Survivors;
 use porthole_model::cluster::Cluster;
 use porthole_model::hosting::{hosting, neutral_store_name};
 use porthole_model::products;
 use porthole_session::report::Report;
 
-use crate::explain::journey::{Actor, Area, Hop, Journey};
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::command::obstacles::Obstacles;
 use crate::teach::lesson::journeys::{Script, printed, station};
-use crate::whatif::survivors::Survivors;
 
 const TYPED: &str = "$ kubectl create deployment demo --image=nginx";
 

@@ -5,6 +5,9 @@ mod target;
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_explain::journey::{Actor, Area, Journey, Station};
+use porthole_explain::whatif::failure::What;
+use porthole_explain::whatif::survivors::Survivors;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::identity::whole_of;
@@ -13,13 +16,10 @@ use porthole_model::query::pods::pod_status;
 use porthole_model::query::workload::workload_name;
 use porthole_session::report::Report;
 
-use crate::explain::journey::{Actor, Area, Journey, Station};
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::journeys::faults::Obstacle;
 use crate::teach::lesson::journeys::request::target::{Network, Start, Target};
 use crate::teach::lesson::journeys::{Script, printed, product_name, station};
-use crate::whatif::failure::What;
-use crate::whatif::survivors::Survivors;
 
 const NOT_SHOWN: Text = text!("not in the text", "文本中没有");
 

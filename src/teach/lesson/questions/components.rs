@@ -1,11 +1,11 @@
 //! Questions about the role of each component.
 
 use porthole_base::i18n::Phrase;
+use porthole_explain::articles::article;
 use porthole_model::component::{Placement, Role};
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_line, pods_of};
 
-use crate::explain::articles::article;
 use crate::teach::lesson::case::{Case, Input, plain};
 
 /// A case with the first pod of a component.

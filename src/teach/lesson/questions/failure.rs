@@ -4,6 +4,7 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
+use porthole_explain::whatif::timing::tolerates;
 use porthole_model::cluster::Other;
 use porthole_model::component::Placement;
 use porthole_model::node::Node;
@@ -13,7 +14,6 @@ use porthole_model::query::workload::replica_set;
 
 use crate::teach::lesson::case::{Case, Input, plain};
 use crate::teach::lesson::questions::store::members;
-use crate::whatif::timing::tolerates;
 
 /// The worker nodes. The control plane survives their loss, so their pods are evicted and replaced as usual.
 pub(crate) fn workers<'a>(input: &Input<'a>) -> Vec<&'a Node> {

@@ -1,12 +1,12 @@
 //! Questions about the API server's flags and address.
 
 use porthole_base::i18n::Phrase;
+use porthole_explain::explanation::FlagNote;
+use porthole_explain::flags::{explain_flags, look_up};
 use porthole_model::component::Role;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{command_line, pods_of};
 
-use crate::explain::explanation::FlagNote;
-use crate::explain::flags::{explain_flags, look_up};
 use crate::teach::lesson::case::{Case, Input, plain};
 
 /// An API server whose command is in the text. Skips OpenShift, which keeps further settings in a file.

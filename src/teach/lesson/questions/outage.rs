@@ -3,6 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_diagnose::command::namespace_flag;
+use porthole_explain::whatif::failure::{Failure, What};
+use porthole_explain::whatif::known::Known;
+use porthole_explain::whatif::survivors::Survivors;
+use porthole_explain::whatif::{Course, Fate, Moment, course_in};
 use porthole_model::component::Role;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{list_names, on_lost_node, pod_line, pods_of};
@@ -12,10 +16,6 @@ use crate::teach::lesson::case::{Case, Input, plain};
 use crate::teach::lesson::questions::failure::{is_stateful, workers};
 use crate::teach::lesson::questions::store::members;
 use crate::teach::lesson::steps::outage;
-use crate::whatif::failure::{Failure, What};
-use crate::whatif::known::Known;
-use crate::whatif::survivors::Survivors;
-use crate::whatif::{Course, Fate, Moment, course_in};
 
 /// Maximum number of nodes on which a drain is simulated.
 const MAX_DRAINED_NODES: usize = 20;

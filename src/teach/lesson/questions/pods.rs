@@ -6,13 +6,13 @@ use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_diagnose::command::namespace_flag;
+use porthole_explain::glossary::{TermKind, term_meaning};
+use porthole_explain::words::span_of;
 use porthole_model::component::Placement;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_line, pod_status};
 use porthole_model::query::workload::replica_set;
 
-use crate::explain::glossary::{TermKind, term_meaning};
-use crate::explain::words::span_of;
 use crate::teach::lesson::case::{Case, Input, plain};
 
 /// Maximum number of wrong answers taken from a list.

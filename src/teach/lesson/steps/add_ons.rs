@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use porthole_base::i18n::Phrase;
+use porthole_explain::panel::explain;
 use porthole_model::component::Role;
 use porthole_model::part::PartId;
 use porthole_model::records::{Record, record};
 use porthole_session::report::Report;
 
-use crate::explain::panel::explain;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::steps::{MAX_LINES, joined, step};

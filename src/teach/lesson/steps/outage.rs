@@ -2,6 +2,9 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_explain::whatif::failure::{Failure, What};
+use porthole_explain::whatif::ranking::single_points;
+use porthole_explain::whatif::{Moment, course};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -12,9 +15,6 @@ use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::steps::{joined, step};
 use crate::teach::lesson::{Covered, Step};
-use crate::whatif::failure::{Failure, What};
-use crate::whatif::ranking::single_points;
-use crate::whatif::{Moment, course};
 
 /// Maximum number of immediate moments shown, and also of later ones.
 const MAX_MOMENTS: usize = 2;

@@ -1,6 +1,7 @@
 //! The diagram for one step of a class: which parts are drawn, highlighted or powered off, and whose states are revealed.
 
 use porthole_base::phrase;
+use porthole_explain::whatif::Course;
 use porthole_model::part::{PartId, Section};
 
 use crate::export::picture::fates::Fates;
@@ -10,7 +11,6 @@ use crate::layout::scene::{Caption, Health, Part, Scene, Shape};
 use crate::teach::lesson::Step;
 use crate::ui::lesson::class_state::{Class, HALVES};
 use crate::ui::lesson::homework::without_states;
-use crate::whatif::Course;
 
 const HIDDEN: &str = "is-hidden";
 const LIFTED: &str = "is-lifted";

@@ -14,7 +14,7 @@ fn node() -> PartId {
 fn explanation(part: PartId) -> Answers {
     let nothing = porthole_base::i18n::Phrase::default;
     let explanation = Explanation {
-        inspection: crate::explain::inspection::Inspection::default(),
+        inspection: porthole_explain::inspection::Inspection::default(),
         part,
         title: nothing(),
         subtitle: nothing(),

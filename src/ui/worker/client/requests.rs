@@ -1,15 +1,17 @@
 //! One typed method for each request. `WorkerState` documents the results.
 
 use porthole_base::i18n::{Lang, Phrase};
+use porthole_explain::connection::Connection;
+use porthole_explain::explanation::Explanation;
+use porthole_explain::incident::Group;
+use porthole_explain::journey::{Journey, Subject};
+use porthole_explain::whatif::Course;
+use porthole_explain::whatif::failure::Failure;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_redact::hit::Tally;
 use wasm_bindgen::JsValue;
 
-use crate::explain::connection::Connection;
-use crate::explain::explanation::Explanation;
-use crate::explain::incident::Group;
-use crate::explain::journey::{Journey, Subject};
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
@@ -26,8 +28,6 @@ use crate::ui::worker::further_input::{Examined, Screen};
 use crate::ui::worker::protocol::{AnalysisOptions, Request, Response};
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::sharing::{DrillOrder, Review, SharedPicture, Sharing, SharingRequest, TextForm};
-use crate::whatif::Course;
-use crate::whatif::failure::Failure;
 
 /// The content of a response of the given variant. Any other variant is an error.
 macro_rules! content {

@@ -7,6 +7,9 @@ use porthole_catalogue::schema::{Site, Tag};
 use porthole_catalogue::stated::{slot, states};
 use porthole_catalogue::webhook_call::FailedCall;
 use porthole_diagnose::result::finding::Severity;
+use porthole_explain::journey::Actor;
+use porthole_explain::whatif::failure::What;
+use porthole_explain::whatif::survivors::Survivors;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::event::Event;
@@ -14,10 +17,7 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::spec::{Node, Selector};
 use porthole_session::report::Report;
 
-use crate::explain::journey::Actor;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};
-use crate::whatif::failure::What;
-use crate::whatif::survivors::Survivors;
 
 /// The command names no namespace.
 const NAMESPACE: &str = "default";

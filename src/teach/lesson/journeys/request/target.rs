@@ -4,6 +4,9 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_catalogue::schema::{Site, Tag};
 use porthole_diagnose::result::finding::Severity;
+use porthole_explain::journey::Actor;
+use porthole_explain::whatif::failure::What;
+use porthole_explain::whatif::survivors::Survivors;
 use porthole_model::cluster::{Cluster, Other};
 use porthole_model::component::Role;
 use porthole_model::graph::{Reference, Relation};
@@ -14,12 +17,9 @@ use porthole_model::query::pods::on_lost_node;
 use porthole_model::query::services::is_external_name;
 use porthole_session::report::Report;
 
-use crate::explain::journey::Actor;
 use crate::teach::lesson::case::Input;
 use crate::teach::lesson::journeys::faults::{Fault, Faults, Obstacle};
 use crate::teach::lesson::questions::services::{behind, is_headless};
-use crate::whatif::failure::What;
-use crate::whatif::survivors::Survivors;
 
 /// Where a request begins. `None` stands for an object that the text does not show.
 #[derive(Clone, Copy)]
