@@ -1,4 +1,4 @@
-//! Exports a [`Report`](porthole_session::report::Report) as JSON, terminal text or Markdown, and a [`Scene`](crate::layout::scene::Scene) as SVG,
+//! Exports a [`Report`](porthole_session::report::Report) as JSON, terminal text or Markdown, and a [`Scene`](porthole_layout::scene::Scene) as SVG,
 //! Mermaid or draw.io. Does no I/O.
 
 pub mod about;

@@ -47,9 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod layout; // computes the geometry of diagrams and the rows of tables
-
-#[doc(hidden)]
 pub mod link; // chooses what goes into a shared link or file
 
 #[doc(hidden)]

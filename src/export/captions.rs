@@ -7,14 +7,13 @@ use porthole_base::time::{Stamp, age};
 use porthole_base::visible::reveal_for_page;
 use porthole_base::{phrase, text};
 use porthole_explain::words::{ago, happened};
+use porthole_layout::edge_purpose::EdgePurpose;
+use porthole_layout::measure::SIGN_CHARS;
+use porthole_layout::request::Grouping;
+use porthole_layout::scene::{Caption, Fineness};
 use porthole_model::part::Section;
 use porthole_model::products;
 use porthole_model::records::record;
-
-use crate::layout::edge_purpose::EdgePurpose;
-use crate::layout::measure::SIGN_CHARS;
-use crate::layout::request::Grouping;
-use crate::layout::scene::{Caption, Fineness};
 
 /// A caption in the user's language, with hidden characters made visible.
 pub fn caption_text(caption: &Caption, lang: Lang) -> String {

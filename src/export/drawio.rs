@@ -2,11 +2,11 @@
 //! names cannot contain markup.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::geometry::{Point, Rect};
+use porthole_layout::scene::{Edge, Health, Part, Scene, Shape};
 
 use crate::export::outline::{CaptionText, Look, Outline, lines, shape_look};
 use crate::export::xml::xml;
-use crate::layout::geometry::{Point, Rect};
-use crate::layout::scene::{Edge, Health, Part, Scene, Shape};
 
 /// Maximum number of squares drawn. If there are more, only their count is shown.
 const MAX_CELLS: usize = 2_000;

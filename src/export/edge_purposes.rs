@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::text;
+use porthole_layout::geometry::Point;
+use porthole_layout::scene::{Caption, Edge, Health, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
-use crate::layout::geometry::Point;
-use crate::layout::scene::{Caption, Edge, Health, Part, Scene};
 
 /// The full description of an edge; `None` if it only shows grouping.
 pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {
@@ -60,12 +60,13 @@ pub fn line_at(scene: &Scene, at: Point, reach: f32) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::canvas::Canvas;
+    use porthole_layout::card::Card;
+    use porthole_layout::edge_purpose::EdgePurpose;
+    use porthole_layout::geometry::Rect;
+    use porthole_layout::scene::Shape;
+
     use super::*;
-    use crate::layout::canvas::Canvas;
-    use crate::layout::card::Card;
-    use crate::layout::edge_purpose::EdgePurpose;
-    use crate::layout::geometry::Rect;
-    use crate::layout::scene::Shape;
 
     fn scene() -> Scene {
         let mut canvas = Canvas::default();

@@ -2,9 +2,9 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::visible::reveal_hidden;
+use porthole_layout::scene::{Health, Part, Scene, Shape};
 
 use crate::export::outline::{CaptionText, Look, Outline, lines, shape_look};
-use crate::layout::scene::{Health, Part, Scene, Shape};
 
 /// The default size limit of Mermaid, in characters.
 const MAX_CHART_LEN: usize = 50_000;

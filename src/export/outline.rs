@@ -2,8 +2,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::phrase;
-
-use crate::layout::scene::{Caption, Drawn, Face, Format, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Drawn, Face, Format, Health, Part, Scene, Shape};
 
 /// Renders a caption as text.
 pub type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;

@@ -22,13 +22,13 @@ pub(crate) mod timeline;
 pub mod tree;
 
 use porthole_base::i18n::Lang;
+use porthole_layout::scene::{Part, Scene};
 
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::{content, is_ground, part_classes};
 use crate::export::svg::shapes::hatch;
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::scene::{Part, Scene};
 
 /// The diagram's style sheet. Its first rule defines the colours of the light theme.
 const STYLE: &str = include_str!("svg/diagram.css");

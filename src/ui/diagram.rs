@@ -1,4 +1,4 @@
-//! The diagram: paints a [`Scene`](crate::layout::scene::Scene) as SVG or on a canvas, with pan, zoom and keyboard navigation.
+//! The diagram: paints a [`Scene`](porthole_layout::scene::Scene) as SVG or on a canvas, with pan, zoom and keyboard navigation.
 
 pub(crate) mod badge;
 pub mod beyond;
@@ -32,12 +32,12 @@ mod viewport;
 mod tests;
 
 use porthole_base::i18n::Lang;
+use porthole_layout::geometry::Size;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
 use crate::export::svg::decimal::tenths;
-use crate::layout::geometry::Size;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::diagram::view::View;

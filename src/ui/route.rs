@@ -9,10 +9,10 @@ use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
 use porthole_explain::whatif::failure::Failure;
+use porthole_layout::request::Grouping;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
 
-use crate::layout::request::Grouping;
 use crate::ui::lesson::class_route::ClassRoute;
 use crate::ui::lesson::question_set::QuestionSet;
 use crate::ui::state::view::View;

@@ -25,12 +25,12 @@ use std::rc::Rc;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
 use porthole_explain::journey::Subject;
+use porthole_layout::request::Grouping;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::hit::Tally;
 
-use crate::layout::request::Grouping;
 use crate::ui::drill::state::{Drilling, Question};
 use crate::ui::input::Input;
 use crate::ui::lesson::class_state::Class;

@@ -1,10 +1,10 @@
 //! The picture shows the fault itself: the failing setting, the refused nodes and the failing call.
 
 use porthole::export::captions::caption_text;
-use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::layout::scene::{Caption, Part, Scene};
 use porthole_base::i18n::Lang;
 use porthole_explain::panel::explain;
+use porthole_layout::diagram::{DiagramRequest, draw};
+use porthole_layout::scene::{Caption, Part, Scene};
 use porthole_model::part::PartId;
 
 use super::drawn::invariants::check_diagram;

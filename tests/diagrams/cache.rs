@@ -1,8 +1,8 @@
 //! The cache of the diagram changes no drawing.
 
-use porthole::layout::diagram::level::Level;
-use porthole::layout::diagram::{DiagramCache, DiagramRequest, draw, draw_cached};
 use porthole::teach::examples::EXAMPLES;
+use porthole_layout::diagram::level::Level;
+use porthole_layout::diagram::{DiagramCache, DiagramRequest, draw, draw_cached};
 use porthole_session::Session;
 
 #[test]

@@ -1,9 +1,9 @@
 //! The large words on the card of a cause repeat its title, and equal faults are drawn alike.
 
 use porthole::export::captions::caption_text;
-use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::{DiagramRequest, draw};
+use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_session::report::Report;
 
 use super::application::words;

@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use porthole::export::picture::poster::Poster;
-use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::{DiagramRequest, draw};
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 

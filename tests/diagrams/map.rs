@@ -3,13 +3,13 @@
 use porthole::Lang;
 use porthole::export::captions::caption_text;
 use porthole::export::picture::poster::Poster;
-use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::layout::geometry::Point;
-use porthole::layout::scene::face::Symbol;
-use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::teach::examples::PREVIEW;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_explain::panel::explain;
+use porthole_layout::diagram::{DiagramRequest, draw};
+use porthole_layout::geometry::Point;
+use porthole_layout::scene::face::Symbol;
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 

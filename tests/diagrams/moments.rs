@@ -3,9 +3,9 @@
 use std::io::Read;
 use std::path::Path;
 
-use porthole::layout::timeline::strip::times;
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::views::moments::of_open;
+use porthole_layout::timeline::strip::times;
 use porthole_session::Session;
 use porthole_session::report::Report;
 

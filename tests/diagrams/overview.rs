@@ -1,11 +1,11 @@
 //! The cluster level: when a paste opens on it, and where each role is.
 
 use porthole::export::picture::poster::Poster;
-use porthole::layout::diagram::connections::draw as draw_connections;
-use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::layout::geometry::Rect;
-use porthole::layout::scene::{Health, Scene, Shape};
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::connections::draw as draw_connections;
+use porthole_layout::diagram::{DiagramRequest, draw};
+use porthole_layout::geometry::Rect;
+use porthole_layout::scene::{Health, Scene, Shape};
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 

@@ -1,10 +1,10 @@
 //! A diagram has equal cards on a grid from the top, in frames that hold only their own parts.
 
 use porthole::export::captions::caption_text;
-use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::layout::scene::face::{Format, Symbol};
-use porthole::layout::scene::{Caption, Part, Scene, Shape};
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::{DiagramRequest, draw};
+use porthole_layout::scene::face::{Format, Symbol};
+use porthole_layout::scene::{Caption, Part, Scene, Shape};
 use porthole_model::part::PartId;
 
 use super::map_rules::clusters;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use porthole::layout::edge_purpose::EdgePurpose;
-use porthole::layout::request::LayoutRequest;
-use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene};
 use porthole_base::kind::Kind;
+use porthole_layout::edge_purpose::EdgePurpose;
+use porthole_layout::request::LayoutRequest;
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene};
 use porthole_model::part::PartId;
 use porthole_model::scope::Scope;
 use porthole_model::topology::{EtcdLayout, Topology};
@@ -31,11 +31,11 @@ fn check(scene: &Scene) {
 }
 
 fn layout(report: &Report) -> Scene {
-    porthole::layout::layout(report, &LayoutRequest::default())
+    porthole_layout::layout(report, &LayoutRequest::default())
 }
 
 fn on_a_phone(report: &Report) -> Scene {
-    porthole::layout::layout(report, &LayoutRequest { narrow: true, ..LayoutRequest::default() })
+    porthole_layout::layout(report, &LayoutRequest { narrow: true, ..LayoutRequest::default() })
 }
 
 #[test]

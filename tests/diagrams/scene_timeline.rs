@@ -1,14 +1,14 @@
 //! The timeline, for inputs of any size.
 
-use porthole::layout::geometry::Rect;
-use porthole::layout::layout;
-use porthole::layout::request::{LayoutRequest, Picture};
-use porthole::layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole::ui::route::{parse_part, part_word};
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
 use porthole_explain::panel::explain;
+use porthole_layout::geometry::Rect;
+use porthole_layout::layout;
+use porthole_layout::request::{LayoutRequest, Picture};
+use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_model::event::Event;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;

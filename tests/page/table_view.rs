@@ -1,11 +1,11 @@
 //! The table view: sorting, filtering and paging.
 
-use porthole::layout::scene::Health;
-use porthole::layout::table::{Rows, RowsRequest, TableData};
 use porthole::ui::worker::protocol::{decode, encode};
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
 use porthole_explain::panel::explain;
+use porthole_layout::scene::Health;
+use porthole_layout::table::{Rows, RowsRequest, TableData};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::{Pod, Ratio, Restarts};

@@ -1,9 +1,5 @@
 //! The worker: its answers reach the page unchanged, and depend only on the inputs that it has read.
 
-use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::layout::layout;
-use porthole::layout::request::{LayoutRequest, Picture};
-use porthole::layout::scene::Scene;
 use porthole::teach::lesson::{Question, questions};
 use porthole::ui::route::part_word;
 use porthole::ui::worker::handler::Handler;
@@ -13,6 +9,10 @@ use porthole::ui::worker::state::{WorkerState, sample};
 use porthole_base::i18n::Lang;
 use porthole_explain::explanation::Explanation;
 use porthole_explain::panel::explain;
+use porthole_layout::diagram::{DiagramRequest, draw};
+use porthole_layout::layout;
+use porthole_layout::request::{LayoutRequest, Picture};
+use porthole_layout::scene::Scene;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use serde::Serialize;
 use serde::de::DeserializeOwned;

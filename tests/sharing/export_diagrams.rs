@@ -6,11 +6,11 @@ use porthole::export::captions::caption_text;
 use porthole::export::drawio::drawio;
 use porthole::export::mermaid::mermaid;
 use porthole::export::xml::xml;
-use porthole::layout::geometry::{Point, Rect, Size};
-use porthole::layout::layout;
-use porthole::layout::request::LayoutRequest;
-use porthole::layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
 use porthole_base::i18n::Lang;
+use porthole_layout::geometry::{Point, Rect, Size};
+use porthole_layout::layout;
+use porthole_layout::request::LayoutRequest;
+use porthole_layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 

@@ -1,9 +1,9 @@
 //! Nothing gives an answer away: no earlier step, no other question, and no drill accepts a symptom as the cause.
 
-use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::exercise::{Exercise, Judgement};
 use porthole::teach::lesson::{Question, questions, steps};
+use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_model::part::PartId;
 
 use super::lesson::right;

@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use anstream::ColorChoice;
 use porthole::export::compose::assistant::MIN_ASSISTANT_SIZE;
-use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::page_url::page_url;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Severity;
+use porthole_layout::request::Picture;
 use porthole_model::quantity::milli;
 use porthole_redact::aliases::HideOptions;
 use porthole_session::collect::resources::is_name;

@@ -5,12 +5,12 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anstream::ColorChoice;
-use porthole::layout::request::Picture;
 use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Severity;
+use porthole_layout::request::Picture;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
 

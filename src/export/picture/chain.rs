@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_layout::diagram::chips::heading_rect;
+use porthole_layout::geometry::{Point, Rect};
+use porthole_layout::scene::{Drawn, Format, Part, Scene, Shape};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
 use crate::export::picture::locate::Located;
-use crate::layout::diagram::chips::heading_rect;
-use crate::layout::geometry::{Point, Rect};
-use crate::layout::scene::{Drawn, Format, Part, Scene, Shape};
 
 /// Maximum number of markers for one step, which may cover hundreds of similar pods.
 const MAX_MARKERS: usize = 6;
@@ -163,10 +163,11 @@ pub fn closest<'a>(scene: &Scene, wanted: &[&'a ObjectRef]) -> BTreeMap<&'a Obje
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::canvas::Canvas;
+    use porthole_layout::card::Card;
+    use porthole_layout::scene::{Cells, Health, Shape};
+
     use super::*;
-    use crate::layout::canvas::Canvas;
-    use crate::layout::card::Card;
-    use crate::layout::scene::{Cells, Health, Shape};
 
     fn pod(name: &str) -> ObjectRef {
         ObjectRef::pod(None, name)

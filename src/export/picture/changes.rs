@@ -7,12 +7,12 @@ use porthole_base::text;
 use porthole_diagnose::recovery::State;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_explain::compare::comparison::{Difference, ObjectChange, Trend};
+use porthole_layout::scene::{Format, Health, Part, Shape};
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 
 use crate::export::picture::fates::Fates;
 use crate::export::picture::mark::Mark;
-use crate::layout::scene::{Format, Health, Part, Shape};
 
 /// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -70,7 +70,7 @@ impl Marks {
     }
 
     /// The scene as a simulated failure leaves it; `None` if there is none.
-    pub fn applied_to(&self, scene: &crate::layout::scene::Scene) -> Option<crate::layout::scene::Scene> {
+    pub fn applied_to(&self, scene: &porthole_layout::scene::Scene) -> Option<porthole_layout::scene::Scene> {
         (!self.fates.is_empty()).then(|| crate::export::picture::simulated::simulated(scene, &self.fates))
     }
 
@@ -132,12 +132,12 @@ fn words(trend: Trend, fate: ObjectChange, count: usize) -> Phrase {
 mod tests {
     use porthole_base::i18n::Lang;
     use porthole_base::order::Map;
+    use porthole_layout::canvas::Canvas;
+    use porthole_layout::card::Card;
+    use porthole_layout::geometry::Rect;
     use porthole_model::part::PartId;
 
     use super::*;
-    use crate::layout::canvas::Canvas;
-    use crate::layout::card::Card;
-    use crate::layout::geometry::Rect;
 
     #[test]
     fn a_mark_shows_the_worst_change_of_a_part() {

@@ -10,12 +10,12 @@ use porthole_base::phrase;
 use porthole_base::text;
 use porthole_explain::compare::comparison::Trend;
 use porthole_explain::whatif::{Course, Fate};
+use porthole_layout::diagram::arrivals::is_arrival;
+use porthole_layout::scene::Part;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
 use crate::export::picture::mark::Mark;
-use crate::layout::diagram::arrivals::is_arrival;
-use crate::layout::scene::Part;
 
 /// The fate of each affected object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -195,11 +195,12 @@ fn mark_style(fate: Fate, of_node: bool) -> (Trend, &'static str, Text) {
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::canvas::Canvas;
+    use porthole_layout::card::Card;
+    use porthole_layout::geometry::Rect;
+    use porthole_layout::scene::Shape;
+
     use super::*;
-    use crate::layout::canvas::Canvas;
-    use crate::layout::card::Card;
-    use crate::layout::geometry::Rect;
-    use crate::layout::scene::Shape;
 
     /// Whether the part is off, and the text of its mark.
     fn shown(fates: &Fates, id: PartId, objects: Vec<ObjectRef>) -> (bool, String) {

@@ -1,11 +1,10 @@
 //! Finds a part in a scene, even if it was selected in a different scene.
 
 use porthole_base::kind::Kind;
+use porthole_layout::geometry::Rect;
+use porthole_layout::scene::Scene;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
-
-use crate::layout::geometry::Rect;
-use crate::layout::scene::Scene;
 
 /// A part, or a square in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,11 +60,12 @@ pub fn locate(scene: &Scene, id: &PartId, objects: &[ObjectRef]) -> Option<Locat
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::canvas::Canvas;
+    use porthole_layout::card::Card;
+    use porthole_layout::geometry::Point;
+    use porthole_layout::scene::{Cells, Health, Shape};
+
     use super::*;
-    use crate::layout::canvas::Canvas;
-    use crate::layout::card::Card;
-    use crate::layout::geometry::Point;
-    use crate::layout::scene::{Cells, Health, Shape};
 
     #[test]
     fn a_part_is_found_by_identity_then_by_square_then_by_what_it_stands_for() {

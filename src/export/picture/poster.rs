@@ -5,6 +5,10 @@ use porthole_base::phrase;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Severity;
 use porthole_diagnose::views::chain_steps::effect_groups;
+use porthole_layout::diagram::chips::group;
+use porthole_layout::diagram::level::Level;
+use porthole_layout::geometry::{Point, Rect, Size};
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 use porthole_model::query::pods::list_names;
 
@@ -22,10 +26,6 @@ use crate::export::svg::tree::{Svg, svg};
 use crate::export::svg::{elements, file, light_style};
 use crate::export::words;
 use crate::export::wrap::{columns, wrap};
-use crate::layout::diagram::chips::group;
-use crate::layout::diagram::level::Level;
-use crate::layout::geometry::{Point, Rect, Size};
-use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 
 const MARGIN: f32 = 24.0;
 /// The width of a poster whose scene is narrower.

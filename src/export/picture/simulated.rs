@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 
 use crate::export::picture::fates::Fates;
-use crate::layout::scene::{Caption, Health, Part, Scene, Shape};
 
 /// A copy of the scene with the health that the fates imply. Nothing moves.
 pub fn simulated(scene: &Scene, fates: &Fates) -> Scene {

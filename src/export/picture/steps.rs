@@ -5,6 +5,9 @@ use porthole_base::text;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::views::alike::other_roots;
 use porthole_diagnose::views::chain_steps::effect_groups;
+use porthole_layout::diagram::{DiagramRequest, diagram_request, draw};
+use porthole_layout::request::LayoutRequest;
+use porthole_layout::scene::{Caption, Scene};
 use porthole_model::object_ref::ObjectRef;
 use porthole_session::report::Report;
 
@@ -12,9 +15,6 @@ use crate::export::captions::caption_text;
 use crate::export::mermaid::mermaid;
 use crate::export::picture::chain::{MAX_TRIED, Step, number, places};
 use crate::export::short::says_impact;
-use crate::layout::diagram::{DiagramRequest, diagram_request, draw};
-use crate::layout::request::LayoutRequest;
-use crate::layout::scene::{Caption, Scene};
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;

@@ -3,14 +3,14 @@
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::text;
+use porthole_layout::diagram::level::Level;
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 
 use crate::export::svg::icon;
 use crate::export::svg::labels::{health, presence};
 use crate::export::svg::shapes::{circle, path};
 use crate::export::svg::tree::Svg;
-use crate::layout::diagram::level::Level;
-use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 
 /// Each symbol fits into 24 × 20 pixels.
 pub fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {

@@ -1,6 +1,10 @@
 //! The areas of the diagram, the two ends of a broken reference, and the labels of lines.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::chips::{SMALL, heading_end, heading_rect};
+use porthole_layout::geometry::Rect;
+use porthole_layout::measure::{BOLD, ems};
+use porthole_layout::scene::{Caption, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
@@ -9,10 +13,6 @@ use crate::export::svg::chip::{fit, fit_name, fitting, sign};
 use crate::export::svg::face::{ready_dot, reason};
 use crate::export::svg::shapes::{n, path, rect, text, text_at, text_to};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::diagram::chips::{SMALL, heading_end, heading_rect};
-use crate::layout::geometry::Rect;
-use crate::layout::measure::{BOLD, ems};
-use crate::layout::scene::{Caption, Part, Scene};
 
 pub(super) fn band(scene: &Scene, part: &Part, lang: Lang) -> Svg {
     // The band around the namespaces or the map of the cluster level only groups them.

@@ -3,14 +3,14 @@
 use porthole_base::i18n::Lang;
 use porthole_base::i18n::thousands;
 use porthole_base::strings::truncate;
+use porthole_layout::measure::{DETAIL, ONE_LINE_CARD, SHOWN_CHARS, caption_ems, ems, truncate_to_width};
+use porthole_layout::scene::{Caption, Drawn, Part};
 
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::cells;
 use crate::export::svg::icon;
 use crate::export::svg::shapes::{rect, text, text_to};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::measure::{DETAIL, ONE_LINE_CARD, SHOWN_CHARS, caption_ems, ems, truncate_to_width};
-use crate::layout::scene::{Caption, Drawn, Part};
 
 pub(crate) fn card(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;

@@ -2,11 +2,12 @@
 
 use std::fmt::Write as _;
 
+use porthole_layout::geometry::Rect;
+use porthole_layout::scene::{Cells, Health};
+
 use crate::export::svg::parts::health_class;
 use crate::export::svg::shapes::{n, path};
 use crate::export::svg::tree::Svg;
-use crate::layout::geometry::Rect;
-use crate::layout::scene::{Cells, Health};
 
 /// Paints the squares as one path per health, so that thousands of them need only a few elements.
 pub(crate) fn cells(cells: &Cells) -> Svg {

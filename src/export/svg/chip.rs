@@ -1,6 +1,10 @@
 //! A chip of the diagram: its state, title and detail, shortened to its width.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::chips::{HIGH, LOW, SMALL};
+use porthole_layout::diagram::close_chip;
+use porthole_layout::measure::{BOLD, ems, truncate_to_width};
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Symbol};
 use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
@@ -9,10 +13,6 @@ use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::symbols::symbol;
 use crate::export::svg::tree::{Svg, svg};
 use crate::export::svg::{face, icon};
-use crate::layout::diagram::chips::{HIGH, LOW, SMALL};
-use crate::layout::diagram::close_chip;
-use crate::layout::measure::{BOLD, ems, truncate_to_width};
-use crate::layout::scene::{Caption, Drawn, Health, Part, Symbol};
 
 /// Where the text begins, after the icon.
 pub const INDENT: f32 = 31.0;

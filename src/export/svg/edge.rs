@@ -1,15 +1,15 @@
 //! Paints edges: rounded corners or curves, an arrowhead, and a cross on a broken edge.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::geometry::{Point, Rect};
+use porthole_layout::measure::{DETAIL, caption_ems};
+use porthole_layout::scene::{Caption, Edge, Health, Scene};
 use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::parts::{classes, health_class};
 use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::geometry::{Point, Rect};
-use crate::layout::measure::{DETAIL, caption_ems};
-use crate::layout::scene::{Caption, Edge, Health, Scene};
 
 const CORNER: f32 = 10.0;
 

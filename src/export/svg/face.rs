@@ -1,6 +1,10 @@
 //! Paints the card that every level uses: an icon tile, the name, one line and the pods. A cause adds its large words.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::chips::SMALL;
+use porthole_layout::geometry::Rect;
+use porthole_layout::measure::{HEAVY, ems, wrap};
+use porthole_layout::scene::{Caption, Face, Head, Health, Part, Scene, Symbol};
 
 use crate::export::captions::caption_text;
 use crate::export::svg::cells::dots;
@@ -10,10 +14,6 @@ use crate::export::svg::names::name_within;
 use crate::export::svg::shapes::{circle, n, path, rect, text, text_to};
 use crate::export::svg::symbols::{large_symbol, symbol};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::diagram::chips::SMALL;
-use crate::layout::geometry::Rect;
-use crate::layout::measure::{HEAVY, ems, wrap};
-use crate::layout::scene::{Caption, Face, Head, Health, Part, Scene, Symbol};
 
 /// Room for the words before a bar.
 const BAR_WORDS: f32 = 142.0;

@@ -2,16 +2,16 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::order::SharedSort;
+use porthole_layout::diagram::chips::SMALL;
+use porthole_layout::geometry::{Point, Rect};
+use porthole_layout::measure::{BOLD, HEAVY, ems};
+use porthole_layout::scene::{Health, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::export::captions;
 use crate::export::svg::chip::fit;
 use crate::export::svg::shapes::{circle, n, path, rect, text};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::diagram::chips::SMALL;
-use crate::layout::geometry::{Point, Rect};
-use crate::layout::measure::{BOLD, HEAVY, ems};
-use crate::layout::scene::{Health, Part, Scene};
 
 const SEGMENT: f32 = 28.0;
 const SEGMENT_GAP: f32 = 8.0;
@@ -49,7 +49,7 @@ pub(crate) fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: L
         .collect();
     members.order_by(|a, b| a.0.x.total_cmp(&b.0.x));
     let (alive, mut needed) = part.captions.first().map(captions::quorum).unwrap_or_default();
-    if let Some(crate::layout::scene::Caption::Words(loss)) = part.captions.get(1) {
+    if let Some(porthole_layout::scene::Caption::Words(loss)) = part.captions.get(1) {
         needed = porthole_base::phrase!("{needed}: {loss}", "{needed}：{loss}", needed = needed, loss = loss);
     }
     let (alive, needed) = (alive.get(lang), needed.get(lang));

@@ -1,14 +1,14 @@
 //! Paints the standalone parts: kubectl, the API endpoint, and the note about missing output.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::chips::SMALL;
+use porthole_layout::measure::BOLD;
+use porthole_layout::scene::{Caption, Part};
 
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::{fit, fit_name};
 use crate::export::svg::shapes::{n, path, rect, text};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::diagram::chips::SMALL;
-use crate::layout::measure::BOLD;
-use crate::layout::scene::{Caption, Part};
 
 /// Paints the kubectl client.
 pub(crate) fn client(part: &Part, lang: Lang) -> Svg {

@@ -1,8 +1,9 @@
 //! Status icons. Each health has its own shape, so that none depends on colour alone.
 
+use porthole_layout::scene::{Drawn, Health};
+
 use crate::export::svg::shapes::{n, path};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::scene::{Drawn, Health};
 
 /// The status icon, 16 units wide and centred on `x`, `y`.
 pub(crate) fn state(health: Health, presence: Drawn, x: f32, y: f32) -> Svg {

@@ -4,12 +4,12 @@ use porthole_base::i18n::{Lang, Text};
 use porthole_base::strings::truncate;
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_layout::measure::SHOWN_CHARS;
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 
 use crate::export::captions::{caption_text, quorum};
 use crate::export::edge_purposes::node_of;
-use crate::layout::measure::SHOWN_CHARS;
-use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 
 /// The accessible name of a part: its visible text, then its node and its state.
 ///

@@ -1,11 +1,11 @@
 //! Shortens the name of a part by what it shares with its neighbours.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::measure::ems;
+use porthole_layout::scene::{Caption, Part, Scene};
 
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::fit_name;
-use crate::layout::measure::ems;
-use crate::layout::scene::{Caption, Part, Scene};
 
 /// The name within `room` pixels, at an em of `size` pixels. A shared prefix goes before anything else is cut.
 pub(super) fn name_within(scene: &Scene, part: &Part, room: f32, size: f32, lang: Lang) -> String {

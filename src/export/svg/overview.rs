@@ -1,6 +1,10 @@
 //! Paints the parts of the cluster level: tiles for namespaces, and rows for workloads.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::chips::{SMALL, TILE_HEADING};
+use porthole_layout::geometry::Rect;
+use porthole_layout::measure::{BOLD, ems};
+use porthole_layout::scene::{Caption, Face, Format, Health, Part, Scene, Shape, Symbol};
 
 use crate::export::captions::caption_text;
 use crate::export::svg::band;
@@ -10,10 +14,6 @@ use crate::export::svg::face::sign;
 use crate::export::svg::names::name_within;
 use crate::export::svg::shapes::{n, path, rect, text, text_to};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::diagram::chips::{SMALL, TILE_HEADING};
-use crate::layout::geometry::Rect;
-use crate::layout::measure::{BOLD, ems};
-use crate::layout::scene::{Caption, Face, Format, Health, Part, Scene, Shape, Symbol};
 
 const MIN_NAME_WIDTH: f32 = 130.0;
 const MIN_REASON_WIDTH: f32 = 50.0;

@@ -2,6 +2,10 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::visible::reveal_for_page;
+use porthole_layout::diagram::chips::{HIGH, SMALL};
+use porthole_layout::geometry::Rect;
+use porthole_layout::measure::{BOLD, HEAVY, ems, wrap};
+use porthole_layout::scene::{Caption, Drawn, Face, Figure, Health, Part, Setting, Shape};
 
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::{fit, fit_name, fitting};
@@ -9,10 +13,6 @@ use crate::export::svg::face::frame;
 use crate::export::svg::icon;
 use crate::export::svg::shapes::{circle, n, path, rect, text, text_at};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::diagram::chips::{HIGH, SMALL};
-use crate::layout::geometry::Rect;
-use crate::layout::measure::{BOLD, HEAVY, ems, wrap};
-use crate::layout::scene::{Caption, Drawn, Face, Figure, Health, Part, Setting, Shape};
 
 /// Where the limit is along a bar, which leaves room for what exceeds it.
 const LIMIT: f32 = 0.7;

@@ -1,12 +1,12 @@
 //! Paints the content of a part, and names its CSS classes.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::scene::{Caption, Drawn, Format, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::tree::{Svg, svg};
 use crate::export::svg::{band, card, chip, face, gauge, head, overview, panel, section, timeline};
-use crate::layout::scene::{Caption, Drawn, Format, Health, Part, Scene, Shape};
 
 /// The children of a part's element.
 pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {

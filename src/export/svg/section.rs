@@ -1,12 +1,12 @@
 //! Paints the title of a row.
 
 use porthole_base::i18n::Lang;
+use porthole_layout::measure::ems;
+use porthole_layout::scene::Part;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::shapes::text;
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::measure::ems;
-use crate::layout::scene::Part;
 
 pub(crate) fn section(part: &Part, lang: Lang) -> Svg {
     let (x, y) = (part.rect.x, part.rect.y + 13.0);

@@ -1,8 +1,9 @@
 //! The SVG elements that the painters use.
 
+use porthole_layout::geometry::Rect;
+
 use crate::export::svg::decimal::tenths;
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::geometry::Rect;
 
 /// Formats a coordinate as an attribute value.
 pub fn n(value: f32) -> String {

@@ -1,10 +1,10 @@
 //! The icons of the diagram: outlines in a square of 16 units around the origin.
 
+use porthole_layout::scene::Symbol;
 use porthole_model::component::Role;
 
 use crate::export::svg::shapes::{n, path};
 use crate::export::svg::tree::Svg;
-use crate::layout::scene::Symbol;
 
 /// The icon, centred on `x`, `y`.
 pub(crate) fn symbol(symbol: Symbol, x: f32, y: f32) -> Svg {

@@ -2,17 +2,17 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::strings::truncate;
+use porthole_layout::diagram::chips::SMALL;
+use porthole_layout::geometry::Rect;
+use porthole_layout::measure::SHOWN_CHARS;
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene};
+use porthole_layout::timeline::NAMES;
 
 use crate::export::captions::caption_text;
 use crate::export::svg::chip::fit;
 use crate::export::svg::icon;
 use crate::export::svg::shapes::{circle, n, path, rect, text, text_at, text_to};
 use crate::export::svg::tree::{Svg, svg};
-use crate::layout::diagram::chips::SMALL;
-use crate::layout::geometry::Rect;
-use crate::layout::measure::SHOWN_CHARS;
-use crate::layout::scene::{Caption, Drawn, Health, Part, Scene};
-use crate::layout::timeline::NAMES;
 
 const MIN_LABEL_WIDTH: f32 = 40.0;
 

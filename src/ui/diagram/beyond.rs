@@ -1,6 +1,7 @@
 //! Finds the faults outside the viewport: their number on each side, and the nearest one.
 
-use crate::layout::scene::{Health, Part, Scene, Shape};
+use porthole_layout::scene::{Health, Part, Scene, Shape};
+
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::steer::Direction;
 
@@ -53,12 +54,12 @@ fn outside(part: &Part, camera: Camera) -> (Direction, f32) {
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::canvas::Canvas;
+    use porthole_layout::card::Card;
+    use porthole_layout::geometry::{Point, Rect, Size};
     use porthole_model::part::PartId;
 
     use super::*;
-    use crate::layout::canvas::Canvas;
-    use crate::layout::card::Card;
-    use crate::layout::geometry::{Point, Rect, Size};
 
     #[test]
     fn faults_outside_are_counted_by_side_and_the_nearest_is_named() {

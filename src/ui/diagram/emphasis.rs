@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use porthole_base::order::Set;
+use porthole_layout::scene::{Edge, Health, Scene};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
 use crate::export::picture::chain::Step;
 use crate::export::picture::changes::Marks;
-use crate::layout::scene::{Edge, Health, Scene};
 
 /// What to highlight. Everything else is dimmed, unless there is nothing to highlight.
 #[derive(Clone, Debug, Default)]

@@ -1,9 +1,9 @@
 //! The initial camera and keyboard position for a scene.
 
+use porthole_layout::geometry::{Point, Rect, Size};
+use porthole_layout::scene::{Drawn, Health, Scene, Shape};
 use porthole_model::part::PartId;
 
-use crate::layout::geometry::{Point, Rect, Size};
-use crate::layout::scene::{Drawn, Health, Scene, Shape};
 use crate::ui::diagram::beyond::is_fault;
 use crate::ui::diagram::camera::Camera;
 

@@ -1,10 +1,10 @@
 //! Moves the keyboard focus to a part of the diagram.
 
+use porthole_layout::scene::Scene;
 use porthole_model::part::PartId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions};
 
-use crate::layout::scene::Scene;
 use crate::ui::diagram::picture::element_id;
 
 /// The index of the selected part, if it is a group that a second click folds or unfolds.

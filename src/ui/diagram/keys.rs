@@ -3,10 +3,10 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use porthole_layout::scene::Shape;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::layout::scene::Shape;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::diagram::steer::{Direction, next_in_direction};
 use crate::ui::diagram::toolbar::Move;

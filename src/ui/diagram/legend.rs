@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::{Lang, Text};
 use porthole_base::text;
+use porthole_layout::scene::Scene;
 use yew::prelude::*;
 
 use crate::export::picture::symbols::{notation, symbols};
 use crate::export::svg::tree::Svg;
-use crate::layout::scene::Scene;
 use crate::ui::diagram::nodes::nodes;
 use crate::ui::diagram::sheet::Sheet;
 

@@ -4,12 +4,12 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::text;
+use porthole_layout::scene::{Health, Scene, Shape};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::export::svg::labels::label;
-use crate::layout::scene::{Health, Scene, Shape};
 
 /// The table view lists the rest.
 const MAX_ROWS: usize = 200;

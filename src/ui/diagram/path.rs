@@ -1,8 +1,7 @@
 //! Finds the edges upstream and downstream of a part.
 
+use porthole_layout::scene::Scene;
 use porthole_model::part::PartId;
-
-use crate::layout::scene::Scene;
 
 /// The indices of all edges on paths from and to a part. An area includes the parts inside it.
 pub fn lines(scene: &Scene, part: usize) -> Vec<usize> {
@@ -42,7 +41,7 @@ pub(super) fn touched(scene: &Scene, card: usize) -> Vec<bool> {
 }
 
 /// For each part, whether it is at an end of these edges, or inside or around such a part.
-pub(super) fn ends_of(scene: &Scene, edges: &[crate::layout::scene::Edge]) -> Vec<bool> {
+pub(super) fn ends_of(scene: &Scene, edges: &[porthole_layout::scene::Edge]) -> Vec<bool> {
     with_surroundings(scene, &edges.iter().flat_map(|it| [&it.from, &it.to]).collect::<Vec<_>>())
 }
 
@@ -63,11 +62,12 @@ fn is_inside(scene: &Scene, mut at: usize, outer: usize) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::canvas::Canvas;
+    use porthole_layout::card::Card;
+    use porthole_layout::geometry::Rect;
+    use porthole_layout::scene::{Edge, Health, Shape};
+
     use super::*;
-    use crate::layout::canvas::Canvas;
-    use crate::layout::card::Card;
-    use crate::layout::geometry::Rect;
-    use crate::layout::scene::{Edge, Health, Shape};
 
     /// The edges are a → b → c, d → b and d → e. Part b is inside an area.
     fn scene() -> Scene {

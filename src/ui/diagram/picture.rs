@@ -2,6 +2,10 @@
 
 use porthole_base::i18n::Lang;
 use porthole_explain::purpose::purpose;
+use porthole_layout::diagram::arrivals::is_arrival;
+use porthole_layout::diagram::connections;
+use porthole_layout::geometry::Rect;
+use porthole_layout::scene::{Edge, Format, Part, Shape};
 use yew::prelude::*;
 
 use crate::export::picture::locate::Located;
@@ -11,10 +15,6 @@ use crate::export::svg::parts::is_ground;
 use crate::export::svg::parts::{content, part_classes};
 use crate::export::svg::shapes::{grown, rect};
 use crate::export::svg::tree::Svg;
-use crate::layout::diagram::arrivals::is_arrival;
-use crate::layout::diagram::connections;
-use crate::layout::geometry::Rect;
-use crate::layout::scene::{Edge, Format, Part, Shape};
 use crate::ui::diagram::badge;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::nodes::nodes;

@@ -1,6 +1,7 @@
 //! Pointer gestures: a drag pans, two fingers zoom, and a press without movement is a click.
 
-use crate::layout::geometry::{Point, Size};
+use porthole_layout::geometry::{Point, Size};
+
 use crate::ui::diagram::camera::Camera;
 
 /// Distance in pixels that a press may move and still count as a click.

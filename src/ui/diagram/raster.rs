@@ -2,8 +2,9 @@
 //!
 //! For 150,000 squares, this is about ten times as fast as one canvas call per square.
 
-use crate::layout::geometry::{Point, Rect};
-use crate::layout::scene::{Cells, Drawn, Health, Part, Scene, Shape};
+use porthole_layout::geometry::{Point, Rect};
+use porthole_layout::scene::{Cells, Drawn, Health, Part, Scene, Shape};
+
 use crate::ui::diagram::camera::Camera;
 
 /// RGBA.
@@ -280,11 +281,11 @@ pub fn part_at(scene: &Scene, point: Point) -> Option<(usize, Option<usize>)> {
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::geometry::Size;
     use porthole_model::object_ref::ObjectRef;
     use porthole_model::part::PartId;
 
     use super::*;
-    use crate::layout::geometry::Size;
 
     const PALETTE: Palette = Palette {
         ground: [255; 4],

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-use crate::layout::scene::Scene;
+use porthole_layout::scene::Scene;
 
 /// A scene that is compared by pointer.
 #[derive(Clone, Debug)]

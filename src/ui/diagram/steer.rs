@@ -1,7 +1,7 @@
 //! Arrow-key navigation: finds the nearest part in a direction.
 
-use crate::layout::geometry::Point;
-use crate::layout::scene::{Part, Scene, Shape};
+use porthole_layout::geometry::Point;
+use porthole_layout::scene::{Part, Scene, Shape};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {

@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::text;
+use porthole_layout::scene::{Edge, Part, Scene};
 use porthole_model::part::PartId;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, classes, html};
 
@@ -12,7 +13,6 @@ use crate::export::svg::labels::label;
 use crate::export::svg::parts::{content, is_ground, part_classes};
 use crate::export::svg::shapes::hatch;
 use crate::export::svg::tree::Svg;
-use crate::layout::scene::{Edge, Part, Scene};
 use crate::ui::diagram::badge;
 use crate::ui::diagram::nodes::nodes;
 

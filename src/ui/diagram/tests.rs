@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
+use porthole_layout::edge_purpose::EdgePurpose;
+use porthole_layout::geometry::Rect;
+use porthole_layout::measure::{caption_ems, ems, quorum_ems, wrap};
+use porthole_layout::request::Grouping;
+use porthole_layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shape};
 use porthole_model::moment::MomentKind;
 use porthole_model::part::{PartId, Section};
 
 use crate::export::captions::{caption_text, quorum};
 use crate::export::svg::labels::label;
-use crate::layout::edge_purpose::EdgePurpose;
-use crate::layout::geometry::Rect;
-use crate::layout::measure::{caption_ems, ems, quorum_ems, wrap};
-use crate::layout::request::Grouping;
-use crate::layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shape};
 use crate::ui::diagram::steer::{self, Direction};
 
 fn samples() -> Vec<Caption> {

@@ -2,6 +2,7 @@
 
 use gloo_timers::callback::Timeout;
 use porthole_base::text;
+use porthole_layout::geometry::Point;
 use porthole_model::part::PartId;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
@@ -13,7 +14,6 @@ use crate::export::svg::decimal::tenths;
 use crate::export::svg::labels::label;
 use crate::export::svg::parts::is_ground;
 use crate::export::svg::shapes::hatch;
-use crate::layout::geometry::Point;
 use crate::ui::diagram::ViewProps;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};

@@ -1,8 +1,8 @@
 //! Measures the diagram's element, and the pointer's position in it.
 
+use porthole_layout::geometry::{Point, Size};
 use web_sys::{Element, MouseEvent};
 
-use crate::layout::geometry::{Point, Size};
 use crate::ui::diagram::glide::bounds;
 
 pub(super) fn window_of(canvas: &Element) -> Size {

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use porthole_explain::explanation::Explanation;
 use porthole_explain::inspection::Inspection;
+use porthole_layout::diagram::level::Level;
 use yew::prelude::*;
 
-use crate::layout::diagram::level::Level;
 use crate::ui::context::App;
 use crate::ui::ids::INSPECTOR;
 use crate::ui::inspector::facts::status;

@@ -4,11 +4,11 @@ use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::result::finding;
 use porthole_diagnose::result::finding::Place;
 use porthole_explain::reference::entry::entry;
+use porthole_layout::scene::Part;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::export::picture::changes::Marks;
-use crate::layout::scene::Part;
 use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still_with;

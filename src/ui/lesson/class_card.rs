@@ -3,10 +3,10 @@
 use porthole_base::i18n::Phrase;
 use porthole_explain::explanation::Explanation;
 use porthole_explain::purpose::purpose;
+use porthole_layout::scene::Health;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::layout::scene::Health;
 use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::diagram::still::Selection;

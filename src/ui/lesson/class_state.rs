@@ -2,9 +2,9 @@
 
 pub mod board;
 
+use porthole_layout::scene::Scene;
 use porthole_model::part::PartId;
 
-use crate::layout::scene::Scene;
 use crate::teach::lesson::Step;
 use crate::ui::state::AppState;
 
@@ -228,10 +228,10 @@ impl AppState {
 
 #[cfg(test)]
 pub(super) mod tests {
+    use porthole_layout::diagram::DiagramRequest;
     use porthole_session::Session;
 
     use super::*;
-    use crate::layout::diagram::DiagramRequest;
     use crate::teach::examples::EXAMPLES;
     use crate::teach::lesson::steps;
     use crate::ui::diagram::sheet::Sheet;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use porthole_base::phrase;
+use porthole_layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use porthole_model::part::PartId;
 use porthole_model::products::product;
 
-use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::teach::lesson::Question;
 use crate::ui::lesson::question_set::QuestionSet;
 use crate::ui::state::AppState;

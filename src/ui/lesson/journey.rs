@@ -4,13 +4,13 @@ use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
 use porthole_explain::journey::{Actor, Hop, Journey, Subject};
 use porthole_explain::whatif::failure::{Failure, What, question};
+use porthole_layout::diagram::journey::{draw, part_of};
+use porthole_layout::scene::Part;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
 use crate::export::picture::changes::Marks;
 use crate::export::svg::parts::content;
-use crate::layout::diagram::journey::{draw, part_of};
-use crate::layout::scene::Part;
 use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still_with;

@@ -3,12 +3,12 @@
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
 use porthole_explain::reference::search as find;
+use porthole_layout::request::Grouping;
 use porthole_model::object_ref::ObjectRef;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::layout::request::Grouping;
 use crate::ui::context::App;
 use crate::ui::ids::SEARCH_FIELD;
 use crate::ui::reference::search_strings;

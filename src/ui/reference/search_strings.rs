@@ -2,8 +2,7 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
-
-use crate::layout::request::Grouping;
+use porthole_layout::request::Grouping;
 
 pub const FIND: Text = text!("Find (/)", "查找 (/)");
 pub const HOW: Text = text!(

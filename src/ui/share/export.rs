@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use js_sys::Promise;
 use porthole_base::i18n::{Phrase, Text};
+use porthole_layout::diagram::{DiagramRequest, diagram_request};
+use porthole_layout::request::LayoutRequest;
 use porthole_read::ingest::link_format::wrapped::file_of_link;
 use porthole_redact::aliases::HideOptions;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -12,8 +14,6 @@ use yew::prelude::*;
 
 use crate::export::file_name::file_name;
 use crate::export::picture::poster::Poster;
-use crate::layout::diagram::{DiagramRequest, diagram_request};
-use crate::layout::request::LayoutRequest;
 use crate::link::outgoing::contents::{MAX_INCIDENTS, Scope};
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;

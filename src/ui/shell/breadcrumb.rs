@@ -2,10 +2,10 @@
 
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_layout::diagram::level::Level;
 use porthole_model::products;
 use yew::prelude::*;
 
-use crate::layout::diagram::level::Level;
 use crate::ui::context::App;
 use crate::ui::shell::strings as page;
 use crate::ui::state::msg::Msg;

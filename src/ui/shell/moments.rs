@@ -3,9 +3,9 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
 use porthole_diagnose::views::moments::{KeyMoment, Stage};
+use porthole_layout::timeline::strip::times;
 use yew::prelude::*;
 
-use crate::layout::timeline::strip::times;
 use crate::ui::context::App;
 use crate::ui::shell::stage_bar::show_view;
 use crate::ui::state::AppState;

@@ -1,11 +1,11 @@
 //! The content of the current view: a diagram or the table.
 
 use porthole_base::kind::Kind;
+use porthole_layout::request::Picture;
+use porthole_layout::scene::{Caption, Scene};
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::layout::request::Picture;
-use crate::layout::scene::{Caption, Scene};
 use crate::ui::context::App;
 use crate::ui::diagram::legend::Legend;
 use crate::ui::diagram::sheet::Sheet;

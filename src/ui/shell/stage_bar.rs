@@ -3,13 +3,13 @@
 use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_layout::diagram::faults_only;
+use porthole_layout::diagram::level::Level;
+use porthole_layout::request::Picture;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::layout::diagram::faults_only;
-use crate::layout::diagram::level::Level;
-use crate::layout::request::Picture;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::reference::search::search;

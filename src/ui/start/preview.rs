@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use porthole_base::i18n::Phrase;
+use porthole_layout::diagram::DiagramRequest;
+use porthole_layout::scene::Scene;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::export::picture::changes::Marks;
-use crate::layout::diagram::DiagramRequest;
-use crate::layout::scene::Scene;
 use crate::teach::examples::PREVIEW;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still;

@@ -1,6 +1,7 @@
 //! Converts between the state and a [`Route`].
 
-use crate::layout::request::Grouping;
+use porthole_layout::request::Grouping;
+
 use crate::link::MOST;
 use crate::teach::drill::parcel::is_drill;
 use crate::ui::route::Route;

@@ -10,6 +10,7 @@ use porthole_base::span::Span;
 use porthole_diagnose::result::finding::Finding;
 use porthole_diagnose::result::incident::{Effect, Incident};
 use porthole_diagnose::views::chain_steps::effect_groups;
+use porthole_layout::scene::{Part, Scene};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
@@ -18,7 +19,6 @@ use crate::export::picture::chain::closest;
 use crate::export::picture::changes::Marks;
 use crate::export::picture::locate::locate;
 use crate::export::picture::steps;
-use crate::layout::scene::{Part, Scene};
 use crate::ui::lesson::homework::without_states;
 use crate::ui::worker::report_summary::ReportSummary;
 

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use porthole_layout::diagram::level::{Level, found_chip};
+use porthole_layout::diagram::{DiagramRequest, close_chip, faults_only, is_healthy_fold, node_groups};
+use porthole_layout::request::{Grouping, ONLY, Picture, only_namespace};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::layout::diagram::level::{Level, found_chip};
-use crate::layout::diagram::{DiagramRequest, close_chip, faults_only, is_healthy_fold, node_groups};
-use crate::layout::request::{Grouping, ONLY, Picture, only_namespace};
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 

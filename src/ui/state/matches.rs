@@ -1,12 +1,12 @@
 //! The objects that the search lists, and opening one of them.
 
 use porthole_base::kind::Kind;
+use porthole_layout::diagram::level::Level;
+use porthole_layout::request::Picture;
+use porthole_layout::scene::{Part, Shape};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::layout::diagram::level::Level;
-use crate::layout::request::Picture;
-use crate::layout::scene::{Part, Shape};
 use crate::ui::state::AppState;
 
 impl AppState {

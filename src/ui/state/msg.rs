@@ -6,13 +6,13 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_explain::journey::Subject;
+use porthole_layout::request::Grouping;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::hit::Tally;
 
-use crate::layout::request::Grouping;
 use crate::link::cover::Cover;
 use crate::link::notes::Notes;
 use crate::ui::drill::state::DrillMsg;

@@ -7,12 +7,12 @@ use porthole_explain::explanation::Explanation;
 use porthole_explain::incident::Group;
 use porthole_explain::whatif::Course;
 use porthole_explain::whatif::failure::Failure;
+use porthole_layout::diagram::DiagramRequest;
+use porthole_layout::request::{LayoutRequest, Picture};
+use porthole_layout::table::{Rows, RowsRequest};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::layout::diagram::DiagramRequest;
-use crate::layout::request::{LayoutRequest, Picture};
-use crate::layout::table::{Rows, RowsRequest};
 use crate::teach::drill::sheet::Made;
 use crate::teach::lesson::{Question, Step};
 use crate::ui::diagram::sheet::Sheet;

@@ -8,13 +8,13 @@ use porthole_base::span::{SourceId, Span};
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::{Confidence, Finding, Proof, Severity};
 use porthole_diagnose::result::incident::Incident;
+use porthole_layout::scene::{Drawn, Health, Part, Scene, Shape};
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse;
 use porthole_read::parse::correction::Correction;
 use porthole_session::report::SourceReport;
 
 use super::*;
-use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 use crate::ui::input::{Origin, TOO_LARGE};
 use crate::ui::route::Route;
 use crate::ui::state::msg::Turn;
@@ -34,7 +34,7 @@ pub fn with_inputs() -> AppState {
 }
 
 fn part(id: PartId, objects: Vec<ObjectRef>) -> Part {
-    let rect = crate::layout::geometry::Rect::default();
+    let rect = porthole_layout::geometry::Rect::default();
     let (shape, health, presence) = (Shape::Card, Health::Ok, Drawn::Seen);
     Part { id, parent: None, rect, shape, health, presence, captions: Vec::new(), objects, focusable: true, cells: None }
 }

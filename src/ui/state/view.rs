@@ -1,6 +1,6 @@
 //! The views of a result.
 
-use crate::layout::request::Picture;
+use porthole_layout::request::Picture;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {

@@ -1,8 +1,7 @@
 //! The state of the table: kind, order, filter and scroll position.
 
 use porthole_base::kind::Kind;
-
-use crate::layout::table::RowsRequest;
+use porthole_layout::table::RowsRequest;
 
 /// Number of rows requested before the viewport has been measured.
 const INITIAL_ROWS: u32 = 60;

@@ -1,11 +1,11 @@
 //! Caches the layouts of the current report, so that resizing the window or returning to a view does not visit every pod again.
 
+use porthole_layout::diagram::{DiagramCache, DiagramRequest, detailed_request, draw_cached};
+use porthole_layout::layout;
+use porthole_layout::request::{LayoutRequest, Picture};
+use porthole_layout::scene::Scene;
 use porthole_session::report::Report;
 
-use crate::layout::diagram::{DiagramCache, DiagramRequest, detailed_request, draw_cached};
-use crate::layout::layout;
-use crate::layout::request::{LayoutRequest, Picture};
-use crate::layout::scene::Scene;
 use crate::ui::worker::protocol::{Response, encode};
 
 /// Must be replaced whenever the report changes.

@@ -54,7 +54,7 @@ pub struct ReportSummary<'a> {
     /// Whether the text names any node.
     pub has_nodes: bool,
     /// The properties by which its nodes differ.
-    pub groupings: Vec<crate::layout::request::Grouping>,
+    pub groupings: Vec<porthole_layout::request::Grouping>,
     /// The minimum age in seconds of each of the first incidents, if the text shows it.
     pub incident_ages: Vec<Option<i64>>,
     /// The key moments of the same incidents.
@@ -86,7 +86,7 @@ impl<'a> ReportSummary<'a> {
             is_unranked,
             weak: if is_unranked { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
-            groupings: crate::layout::diagram::node_groups::available(&report.cluster),
+            groupings: porthole_layout::diagram::node_groups::available(&report.cluster),
             has_nodes: !report.cluster.nodes.is_empty()
                 || !report.cluster.topology.control_plane.is_empty()
                 || report.cluster.pods.values().any(|pod| pod.node.is_some()),

@@ -1,6 +1,6 @@
 //! Default namespace: removing `-n NAME` from every command of a paste about one namespace changes neither the incidents nor the cards.
 
-use porthole::layout::diagram::{DiagramRequest, draw};
+use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_model::part::PartId;
 
 use super::*;

@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use porthole::layout::diagram::DiagramRequest;
-use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::link::outgoing::contents::Scope;
 use porthole::link::quotes::Quote;
 use porthole::teach::drill::Drill;
@@ -11,6 +9,8 @@ use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
+use porthole_layout::diagram::DiagramRequest;
+use porthole_layout::request::{LayoutRequest, Picture};
 use porthole_read::ingest::link_format::Payload;
 
 use super::*;

@@ -1,7 +1,7 @@
 //! Invariants of the edges in every diagram.
 
-use porthole::layout::geometry::{Point, Rect};
-use porthole::layout::scene::{Scene, Shape};
+use porthole_layout::geometry::{Point, Rect};
+use porthole_layout::scene::{Scene, Shape};
 use porthole_model::part::PartId;
 
 /// The lines that break one of these rules.
@@ -16,7 +16,7 @@ pub fn line_faults(scene: &Scene) -> Vec<String> {
         for pair in edge.points.windows(2) {
             if pair[0].x != pair[1].x
                 && pair[0].y != pair[1].y
-                && !matches!(find(&edge.from).shape, Shape::App(face) if face.format == porthole::layout::scene::face::Format::Card)
+                && !matches!(find(&edge.from).shape, Shape::App(face) if face.format == porthole_layout::scene::face::Format::Card)
             {
                 found.push(format!("{name} is slanted"));
             }

@@ -1,8 +1,9 @@
 //! Invariants of the parts in a diagram.
 
+use porthole_layout::geometry::Rect;
+use porthole_layout::scene::{Scene, Shape};
+
 use super::edges::line_faults;
-use porthole::layout::geometry::Rect;
-use porthole::layout::scene::{Scene, Shape};
 
 /// The layout errors of an architecture diagram: parts outside their parents or overlapping, and edges through parts.
 pub fn check_diagram(scene: &Scene) -> Vec<String> {

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use porthole::layout::scene::{Health, Scene};
+use porthole_layout::scene::{Health, Scene};
 
 fn sign(health: Health) -> char {
     match health {

@@ -2,12 +2,12 @@
 
 use porthole_base::phrase;
 use porthole_explain::whatif::Course;
+use porthole_layout::diagram::chips::{NODE_HEADING, PAD};
+use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_model::part::{PartId, Section};
 
 use crate::export::picture::fates::Fates;
 use crate::export::picture::simulated::simulated;
-use crate::layout::diagram::chips::{NODE_HEADING, PAD};
-use crate::layout::scene::{Caption, Health, Part, Scene, Shape};
 use crate::teach::lesson::Step;
 use crate::ui::lesson::class_state::{Class, HALVES};
 use crate::ui::lesson::homework::without_states;
@@ -190,10 +190,10 @@ fn is_among(part: &Part, ids: &[PartId]) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use porthole_layout::diagram::{DiagramRequest, draw};
     use porthole_session::Session;
 
     use super::*;
-    use crate::layout::diagram::{DiagramRequest, draw};
     use crate::teach::examples::EXAMPLES;
     use crate::teach::lesson::steps;
     use crate::ui::lesson::class_state::tests::course;

@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
+use porthole_layout::request::Grouping;
 use porthole_model::object_ref::ObjectRef;
 
 use super::*;
-use crate::layout::request::Grouping;
 use crate::ui::lesson::homework::Homework;
 use crate::ui::route::Look;
 use crate::ui::saved::state::KeepMsg;

@@ -1,0 +1,141 @@
+//! The workload that the application level shows, the pod that stands for it, and what the open incident says about them.
+
+use std::borrow::Cow;
+
+use porthole_base::i18n::Text;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_base::span::Span;
+use porthole_diagnose::read::scheduler::{Refusal, refusal};
+use porthole_explain::incident::State;
+use porthole_explain::incident::stage::{Stage, failed_stage};
+use porthole_explain::incident::start::{sources, stage_of, states};
+use porthole_model::cluster::Cluster;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
+use porthole_model::statement::{Carrier, Statement};
+
+use crate::card::Card;
+use crate::diagram::chips::{group, words};
+use crate::diagram::focus::Focus;
+use crate::diagram::generic;
+use crate::diagram::map::inventory::{Inventory, Item};
+use crate::health::{Ranked, pod_health};
+
+/// A finding can quote thousands of lines.
+const MAX_LINES: usize = 12;
+
+pub(super) struct Subject<'a> {
+    pub report: &'a Ranked<'a>,
+    pub inventory: &'a Inventory,
+    pub item: &'a Item,
+    /// The pod, or else the workload whose template is drawn.
+    pub id: &'a ObjectRef,
+    pub pod: Option<Cow<'a, Pod>>,
+    pub stages: Vec<(Stage, Text, Text, State)>,
+    /// The message about it that the incident quotes first, or else the error of the stage that fails.
+    pub message: Option<Statement<'a>>,
+    /// Whether the open incident begins in its pods, and not in its Service or elsewhere.
+    pub is_cause: bool,
+    quoted: Vec<Span>,
+}
+
+/// The text's only workload, or its pod that fails.
+pub(in crate::diagram) fn only_workload<'a>(report: &Ranked<'_>, inventory: &'a Inventory, focus: &'a Focus<'_>) -> Option<&'a ObjectRef> {
+    let cluster = &report.cluster;
+    if !focus.is_plain() || !focus.alike.is_empty() || focus.is_about_node() {
+        return None;
+    }
+    let mut workloads =
+        inventory.items.iter().filter(|item| item.position.is_some() || item.card.symbol.is_workload() && item.card.is_faulty());
+    let only = workloads.next().filter(|_| workloads.next().is_none())?;
+    let failing = focus.findings.iter().map(|(finding, _)| &finding.subject).find(|id| id.kind == Kind::Pod);
+    let id = failing.or(only.card.objects.first()).filter(|_| cluster.nodes.is_empty() || failing.is_some())?;
+    let pod = pod_of(cluster, id);
+    if pod.as_ref().and_then(|pod| pod.component.as_ref()).is_some_and(|component| component.role.is_core()) {
+        return None;
+    }
+    // A message that names no pod has nothing to draw here, unless it describes the containers.
+    (!generic::applies(report, focus) || pod.is_some_and(|pod| !pod.containers.is_empty())).then_some(id)
+}
+
+/// A pod that only events name has nothing but those.
+fn pod_of<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<Cow<'a, Pod>> {
+    let from_events = || Cow::Owned(Pod { events: cluster.events_about(id).cloned().collect(), ..Pod::new(id.clone()) });
+    cluster.pods.get(id).map(Cow::Borrowed).or_else(|| (id.kind == Kind::Pod).then(from_events))
+}
+
+impl<'a> Subject<'a> {
+    pub(crate) fn new(report: &'a Ranked<'a>, inventory: &'a Inventory, focus: &Focus<'_>, item: &'a Item, opened: &'a ObjectRef) -> Self {
+        let cluster = &report.cluster;
+        let telling = |id: &&ObjectRef| {
+            let pod = cluster.pods.get(id);
+            (
+                focus.has(id),
+                pod.is_some_and(|pod| !pod.containers.is_empty()),
+                focus.objects.first() == Some(id),
+                *id == opened,
+                pod.map(|pod| pod_health(report, pod)),
+            )
+        };
+        let id = item.card.objects.iter().filter(|id| id.kind == Kind::Pod).max_by_key(telling).unwrap_or(opened);
+        let quoted: Vec<Span> =
+            focus.findings.iter().flat_map(|(finding, _)| finding.evidence.iter().take(MAX_LINES)).map(|line| line.span).collect();
+        let (stated, mut statements) = sources(cluster, id);
+        let stages = states(stated, &statements, focus.findings.first().and_then(|(root, _)| failed_stage(root, id)));
+        let owners = item.card.objects.iter().filter(|owner| *owner != id && focus.has(owner));
+        statements.extend(owners.flat_map(|owner| sources(cluster, owner).1));
+        // The state of a container is drawn anyway, and a back-off only repeats it.
+        statements.retain(|statement| statement.text.contains(' ') && !statement.text.to_ascii_lowercase().starts_with("back-off"));
+        let failed = stages.iter().find(|stage| stage.3 == State::Failed).map(|stage| (stage.0, true));
+        let is_of_log = |statement: &Statement<'_>, line: Span| {
+            statement.carrier == Carrier::Log
+                && cluster
+                    .logs_about(id)
+                    .any(|fact| fact.message == statement.text && (overlap(fact.span, line) || overlap(fact.last_span, line)))
+        };
+        let by_line = |line: &Span| statements.iter().position(|statement| overlap(statement.span, *line) || is_of_log(statement, *line));
+        let by_stage = || statements.iter().position(|statement| failed.is_some() && stage_of(statement) == failed);
+        let message = quoted.iter().take(MAX_LINES).find_map(by_line).or_else(by_stage).map(|at| statements.swap_remove(at));
+        let is_cause =
+            focus.findings.first().is_some_and(|(root, _)| root.subject.kind != Kind::Service && item.card.objects.contains(&root.subject));
+        Self { report, inventory, item, id, is_cause, pod: pod_of(cluster, id), stages, message, quoted }
+    }
+
+    pub(crate) fn is_quoted(&self, line: Span) -> bool {
+        self.quoted.iter().any(|quoted| overlap(*quoted, line))
+    }
+
+    pub(crate) fn state_of(&self, stage: Stage) -> State {
+        self.stages.iter().find(|own| own.0 == stage).map_or(State::NotShown, |own| own.3)
+    }
+
+    pub(crate) fn refusal(&self) -> Option<Refusal<'_>> {
+        self.pod.as_deref().and_then(refusal).filter(|refusal| !refusal.reasons.is_empty())
+    }
+
+    pub(crate) fn said(&self) -> &str {
+        self.message.as_ref().map_or("", |message| message.text)
+    }
+
+    /// The id of a part that is no object. Selecting it explains the pod.
+    pub(crate) fn part(&self, name: &str) -> PartId {
+        group("pod", &[self.id.kind.name(), self.id.namespace.as_deref().unwrap_or_default(), &self.id.name, name].join("/"))
+    }
+
+    /// The band around the containers.
+    pub(crate) fn frame(&self) -> Card {
+        let title = match &self.pod {
+            Some(pod) if pod.id.is_stand_in() => phrase!("Pod", "Pod"),
+            Some(pod) => phrase!("Pod {name}", "Pod {name}", name = pod.id.name),
+            None => phrase!("Pod template", "Pod 模板"),
+        };
+        let node = self.pod.as_ref().and_then(|pod| pod.node.as_ref()).map(|node| phrase!("on {node}", "位于 {node}", node = node.value));
+        Card::new(self.part(""), std::iter::once(title).chain(node).map(words).collect())
+    }
+}
+
+fn overlap(one: Span, other: Span) -> bool {
+    one.source == other.source && one.line == other.line && one.start <= other.end && other.start <= one.end
+}

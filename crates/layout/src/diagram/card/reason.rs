@@ -1,0 +1,73 @@
+//! Why a card is red or amber, where neither its pods nor their count show it.
+
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_diagnose::result::finding::{Finding, Severity};
+use porthole_model::object_ref::ObjectRef;
+
+use crate::diagram::card::ObjectCard;
+use crate::diagram::chips::words;
+use crate::health::Ranked;
+use crate::scene::{Caption, Symbol};
+
+/// The objects of a card are sorted so that the first ones have its findings.
+const MAX_OBJECTS: usize = 24;
+
+impl ObjectCard {
+    /// The warnings and critical findings that name its objects, each with that object.
+    pub(crate) fn alarms<'a>(&'a self, report: &'a Ranked<'_>) -> impl Iterator<Item = (&'a ObjectRef, &'a Finding)> {
+        let about = |id: &'a ObjectRef| report.findings_about(id).map(move |finding| (id, finding));
+        self.objects.iter().take(MAX_OBJECTS).flat_map(about).filter(|(_, finding)| finding.severity > Severity::Info)
+    }
+
+    /// Gives a red or amber card a state if it has none. The known cause of another incident replaces a mere STATUS.
+    pub(crate) fn explain_colour(&mut self, report: &Ranked<'_>) {
+        if !self.is_faulty() || self.brief.is_some() {
+            return;
+        }
+        let weight = |(id, finding): &(&ObjectRef, &Finding)| (finding.subject == **id, cause_of(finding).is_some(), finding.severity);
+        let alarm = self.alarms(report).max_by_key(weight);
+        let state = match alarm {
+            Some((id, finding)) if finding.subject == *id && id.kind != Kind::Node && cause_of(finding).is_some() => cause_of(finding),
+            _ if self.state.is_some() || self.lacks_pods() => return,
+            Some((id, finding)) => Some(of_finding(report, id, finding)),
+            None if self.symbol.is_workload() || self.symbol == Symbol::Entry => Some(affected()),
+            None => Some(words(phrase!("part of this fault", "与此故障有关"))),
+        };
+        self.state = state;
+    }
+}
+
+fn affected() -> Caption {
+    words(phrase!("affected", "受影响"))
+}
+
+/// The words of an incident's root, if they say more than a state.
+fn cause_of(finding: &Finding) -> Option<Caption> {
+    let essentials = finding.essentials().filter(|essentials| !essentials.is_bare_symptom)?;
+    essentials.brief.clone().map(words)
+}
+
+fn of_finding(report: &Ranked<'_>, id: &ObjectRef, finding: &Finding) -> Caption {
+    let marks = finding.evidence.marks.as_deref();
+    let restarts = report.cluster.pods.get(id).and_then(|pod| pod.restarts.as_ref()).map_or(0, |restarts| restarts.value.count);
+    let is_logged = finding.log_line().is_some();
+    if let Some(call) = marks.and_then(|marks| marks.call.as_ref()).filter(|call| call.from == *id) {
+        return words(phrase!("calls to {name} fail", "对 {name} 的调用失败", name = call.to.workload().1));
+    }
+    if restarts > 0 && !is_logged && matches!(finding.subject.kind, Kind::Pod | Kind::Node | Kind::Cluster) {
+        return Caption::Restarts(restarts, None);
+    }
+    if finding.is_possible_effect() {
+        return words(phrase!("possibly affected", "可能受影响"));
+    }
+    // The words of a finding describe its subject, and not the other objects that it names.
+    if finding.subject != *id {
+        return affected();
+    }
+    match finding.brief().or(marks.and_then(|marks| marks.effect_brief.as_ref())) {
+        Some(brief) => words(brief.clone()),
+        None if is_logged && id.kind == Kind::Pod => words(phrase!("ready, logs errors", "已就绪，日志报错")),
+        None => words(finding.title.clone()),
+    }
+}

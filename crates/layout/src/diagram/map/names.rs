@@ -1,0 +1,61 @@
+//! Leaves out the beginning that most names of a map share, such as the name of a Helm release.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagram::map::inventory::{Item, Layer};
+use crate::diagram::map::shared::Shared;
+use crate::scene::{Caption, Symbol};
+
+const MIN_SHARING: usize = 3;
+
+pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) {
+    let workloads = items.iter().filter(|item| item.card.symbol.is_workload() && !item.is_outside && item.layer != Layer::Core);
+    let names: Vec<&str> = workloads.filter_map(|item| item.name()).collect();
+    let mut reserved: Vec<&str> = items.iter().filter(|item| item.card.symbol == Symbol::Service).filter_map(|item| item.name()).collect();
+    for caption in items.iter().filter_map(|item| item.callout.as_ref()).flatten() {
+        if let Caption::Verbatim(name) = caption {
+            reserved.push(name);
+        }
+    }
+    let Some(prefix) = shared_prefix(&names, &reserved).map(str::to_owned) else { return };
+    let words = u8::try_from(prefix.matches('-').count()).unwrap_or(0);
+    for item in items.iter_mut().filter(|item| item.card.symbol != Symbol::Entry && !item.is_outside && item.layer != Layer::Core) {
+        if item.name().is_some_and(|name| prefixes(name).any(|own| own == prefix)) {
+            item.shared_words = words;
+        }
+    }
+}
+
+/// Of the prefixes that most names have, the one that saves most. No name may become another one, or one that is `reserved`.
+fn shared_prefix<'a>(names: &[&'a str], reserved: &[&str]) -> Option<&'a str> {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for prefix in names.iter().flat_map(|name| prefixes(name)) {
+        *counts.entry(prefix).or_default() += 1;
+    }
+    let all: BTreeSet<&str> = names.iter().chain(reserved).copied().collect();
+    let makes_namesakes = |prefix: &str| names.iter().any(|name| name.strip_prefix(prefix).is_some_and(|rest| all.contains(rest)));
+    counts.retain(|prefix, count| *count >= MIN_SHARING && 2 * *count > names.len() && !makes_namesakes(prefix));
+    counts.into_iter().max_by_key(|(prefix, count)| prefix.len() * count).map(|(prefix, _)| prefix)
+}
+
+/// What is left must begin with a word, and not with a number or a single letter.
+fn prefixes(name: &str) -> impl Iterator<Item = &str> {
+    let splits = name.match_indices('-').map(|(at, _)| name.split_at(at + 1));
+    splits.filter(|(_, rest)| rest.bytes().take_while(u8::is_ascii_alphabetic).count() > 1).map(|(prefix, _)| prefix)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_prefix_goes_only_if_the_names_stay_distinct_words() {
+        for (names, expected) in [
+            ("eu-shop-web eu-shop-api eu-shop-db eu-redis", Some("eu-shop-")),
+            ("shop-web shop-api", None),
+            ("shard-1 shard-2 shard-3", None),
+            ("shop-web shop-api shop-cache", None),
+            ("old-web old-api old-db web", None),
+        ] {
+            assert_eq!(super::shared_prefix(&names.split(' ').collect::<Vec<_>>(), &["cache"]), expected, "{names}");
+        }
+    }
+}

@@ -1,0 +1,150 @@
+//! A Service joins the card of its only workload. Otherwise it gets a card of its own.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_model::cluster::Other;
+use porthole_model::part::PartId;
+use porthole_model::query::services::is_external_name;
+
+use crate::diagram::card::ObjectCard;
+use crate::diagram::map::arrows::Arrow;
+use crate::diagram::map::cards::object;
+use crate::diagram::map::inventory::{Inventory, Item, Layer, MAX_ENDS};
+use crate::diagram::map::symbol;
+use crate::health::{Ranked, object_health};
+use crate::objects::object_ref;
+use crate::scene::{Caption, Health, Symbol};
+use crate::traffic::behind::{Behind, Index};
+use crate::traffic::ports::{exposure, node_ports, ports};
+
+/// Endings that only repeat the kind of an object.
+const SERVICE_ENDINGS: [&str; 4] = ["-service", "-svc", "-srv", "-headless"];
+pub(super) const WORKLOAD_ENDINGS: [&str; 5] = ["", "-deployment", "-deploy", "-depl", "-app"];
+const MAX_PORTS: usize = 2;
+
+pub(super) fn add(all: &mut Inventory, report: &Ranked<'_>) {
+    let index = Index::new(report);
+    let (mut with_workloads, mut with_applications) = (BTreeSet::new(), BTreeSet::new());
+    let mut stores: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (at, item) in all.items.iter().enumerate() {
+        with_workloads.insert(item.namespace.clone());
+        if item.layer == Layer::Application {
+            with_applications.insert(item.namespace.clone());
+        }
+        if matches!(item.card.symbol, Symbol::Database | Symbol::Queue) {
+            stores.entry(item.namespace.clone()).or_default().push(at);
+        }
+    }
+    for service in report.cluster.others_of(&Kind::Service) {
+        let namespace = service.id.namespace.as_deref().unwrap_or_default();
+        let behind = workloads_behind(all, report, &index, service);
+        let stores = stores.get(namespace).map_or(&[][..], Vec::as_slice);
+        let namesake = if behind.is_empty() && !is_external_name(service) { namesake(all, report, service, stores) } else { None };
+        let at = if let ([only], _) | (_, Some(only)) = (behind.as_slice(), &namesake) {
+            *only
+        } else {
+            let of_add_ons = namespace == "kube-system" || with_workloads.contains(namespace) && !with_applications.contains(namespace);
+            let layer = if of_add_ons || service.id.name == "kubernetes" { Layer::AddOn } else { Layer::Application };
+            let mut card = object(report, &service.id);
+            if let Some(host) = service.known_at("spec.externalName").filter(|_| is_external_name(service)) {
+                card.symbol = Symbol::Outside;
+                card.details.insert(0, Caption::Verbatim(host.value.clone()));
+            }
+            all.add(Item { layer, ..Item::new(card, namespace) })
+        };
+        all.index.insert(&service.id, at);
+        let Some(item) = all.items.get_mut(at) else { continue };
+        attach(report, &mut item.card, service);
+        if namesake.is_some() {
+            item.namesakes.push(service.id.clone());
+            set_detail(&mut item.card, Caption::JoinedByName);
+        }
+        let (layer, namespace) = (item.layer, item.namespace.clone());
+        if service.at("spec.type").is_some_and(|kind| kind.value == "NodePort") {
+            set_detail(&mut item.card, Caption::NodePort(node_ports(service)));
+        } else if let Some(card) = load_balancer(report, service) {
+            let from = all.add(Item { layer, ..Item::new(card, &namespace) });
+            let words = phrase!("exposes Service {name}", "对外暴露 Service {name}", name = service.id.name);
+            all.arrows.push(Arrow::known(from, at, words, Some(PartId::Pod(service.id.clone()))));
+        }
+    }
+}
+
+/// The cards of the workloads behind a Service.
+fn workloads_behind(all: &Inventory, report: &Ranked<'_>, index: &Index<'_>, service: &Other) -> Vec<usize> {
+    if let Some(server) = report.cluster.server_of(&service.id).and_then(|id| all.index.get(id)) {
+        return vec![server];
+    }
+    let behind = index.behind(service);
+    let pods = if let Behind::Pods(pods) = &behind { pods.as_slice() } else { &[] };
+    let selected = report.cluster.graph.selection(&service.id).map(|reference| reference.ends()).unwrap_or_default();
+    let ends = pods.iter().map(|pod| &pod.id).take(MAX_ENDS).chain(selected.iter().take(MAX_ENDS));
+    let found: BTreeSet<usize> = ends.filter_map(|id| all.find(report, id)).collect();
+    found.into_iter().filter(|at| all.items.get(*at).is_some_and(|item| !item.is_hook)).collect()
+}
+
+/// Tables do not show both selectors and labels. The workload with the name of a Service is then its likely target, and so is the only
+/// one of the `stores` whose name continues that of the Service.
+fn namesake(all: &Inventory, report: &Ranked<'_>, service: &Other, stores: &[usize]) -> Option<usize> {
+    let name = service.id.name.as_str();
+    let named = |name: &str| {
+        let card = |kind: Kind| all.index.get(&object_ref(kind, service.id.namespace.as_deref(), name));
+        [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Pod].into_iter().find_map(card)
+    };
+    let is_mismatch = report.cluster.graph.selection(&service.id).is_some_and(|reference| reference.broken().is_some());
+    let exact = named(name);
+    if exact.is_some() || is_mismatch {
+        return exact;
+    }
+    let stem = SERVICE_ENDINGS.iter().find_map(|ending| name.strip_suffix(ending)).unwrap_or(name);
+    if let Some(similar) = WORKLOAD_ENDINGS.iter().find_map(|ending| named(&[stem, ending].concat())) {
+        return Some(similar);
+    }
+    let prefix = format!("{}-", Some(stem).filter(|stem| symbol::of_name(stem).is_some())?);
+    let mut longer = stores.iter().copied().filter(|at| all.items.get(*at).is_some_and(|item| item.card.title().starts_with(&prefix)));
+    longer.next().filter(|_| longer.next().is_none())
+}
+
+fn attach(report: &Ranked<'_>, card: &mut ObjectCard, service: &Other) {
+    if !card.objects.contains(&service.id) {
+        // Groups keep only the first objects, so a Service goes before the pods.
+        let at = card.objects.iter().take_while(|id| id.kind != Kind::Pod).count().max(1);
+        card.objects.insert(at.min(card.objects.len()), service.id.clone());
+    }
+    card.health = object_health(report, &service.id, card.health);
+    let earlier = card.details.iter().find_map(|detail| if let Caption::Port(ports) = detail { Some(ports.clone()) } else { None });
+    let own = ports(service);
+    let mut shown: Vec<&str> = Vec::new();
+    for port in earlier.iter().chain(&own).flat_map(|ports| ports.split(", ")) {
+        if matches!(card.symbol, Symbol::Workload | Symbol::StatefulSet) {
+            card.symbol = symbol::of_port(port).unwrap_or(card.symbol);
+        }
+        if shown.len() < MAX_PORTS && !shown.contains(&port) {
+            shown.push(port);
+        }
+    }
+    if !shown.is_empty() {
+        set_detail(card, Caption::Port(shown.join(", ")));
+    }
+}
+
+/// Replaces the detail of the same kind.
+fn set_detail(card: &mut ObjectCard, detail: Caption) {
+    card.details.retain(|other| std::mem::discriminant(other) != std::mem::discriminant(&detail));
+    card.details.push(detail);
+}
+
+fn load_balancer(report: &Ranked<'_>, service: &Other) -> Option<ObjectCard> {
+    let exposed = exposure(report, service)?;
+    let mut captions = exposed.captions.into_iter();
+    let mut card = ObjectCard::new(exposed.id, captions.next()?, Symbol::Entry);
+    card.health = exposed.health.max(Health::Unknown);
+    if card.is_faulty() {
+        card.state = Some(Caption::Words(phrase!("has no address", "没有地址")));
+    } else {
+        card.details.extend(captions);
+    }
+    Some(card)
+}

@@ -1,0 +1,88 @@
+//! What a map adds to a card: a shorter name, and the callout of a cause.
+
+use crate::canvas::Canvas;
+use crate::card::Card;
+use crate::diagram::chips::{SMALL, group};
+use crate::diagram::map::inventory::Item;
+use crate::geometry::Rect;
+use crate::measure::{BOLD, caption_ems, ems};
+use crate::scene::{Caption, Face, Format, Head, Health, Shape};
+
+/// The large words need this much.
+const MIN_CAUSE_WIDTH: f32 = 186.0;
+const MAX_CALLOUT_WIDTH: f32 = 290.0;
+const CALLOUT_HEIGHT: f32 = 44.0;
+const CALLOUT_MARGIN: f32 = 6.0;
+
+/// The width of a caption in ems. Names are not monospaced on the map.
+fn text_ems(caption: &Caption) -> f32 {
+    if let Caption::Name(text) | Caption::Verbatim(text) = caption { ems(text) } else { caption_ems(caption) }
+}
+
+impl Item {
+    fn has_callout(&self) -> bool {
+        self.callout.is_some() || !self.reason.is_empty()
+    }
+
+    /// The width for its name and its first detail.
+    pub(crate) fn width(&self, head: Head) -> f32 {
+        self.card.width(self.name().unwrap_or(self.card.title()), head)
+    }
+
+    /// The width that a cause keeps for its large words and its callout when the other cards are narrowed.
+    pub(crate) fn least_width(&self) -> f32 {
+        let reason = self.reason.iter().map(|setting| setting.width() + 2.0 * CALLOUT_MARGIN).fold(0.0, f32::max);
+        // A setting may take two lines.
+        let reason = if reason > 1.6 * MIN_CAUSE_WIDTH { reason } else { reason.min(MIN_CAUSE_WIDTH) };
+        let callout = self.callout.as_ref().map_or(reason, |ends| {
+            let widest = |first: usize| ends.iter().skip(first).step_by(2).map(text_ems).fold(0.0, f32::max);
+            widest(0) * SMALL + widest(1) * BOLD + 2.0 * CALLOUT_MARGIN + 26.0
+        });
+        callout.min(MAX_CALLOUT_WIDTH).max(if self.card.brief.is_some() { MIN_CAUSE_WIDTH } else { 0.0 }).ceil()
+    }
+
+    /// Its name as it is drawn.
+    pub(crate) fn name(&self) -> Option<&str> {
+        let Caption::Name(name) = &self.card.name else { return None };
+        Some(Face::own_name(name, self.shared_words))
+    }
+
+    /// The head that it gets at this width, where another is `wanted`. A fault needs a line for its reason.
+    pub(crate) fn head(&self, wanted: Head, width: f32) -> Head {
+        let least = if self.card.is_faulty() { wanted.max(Head::Low) } else { wanted };
+        least.for_name(self.name().unwrap_or(self.card.title()), width, self.card.dot_count())
+    }
+
+    pub(crate) fn height(&self, head: Head, width: f32) -> f32 {
+        let has_callout = self.has_callout() && head != Head::Line;
+        self.card.height(head, width) + if has_callout { self.callout_height(width) + CALLOUT_MARGIN } else { 0.0 }
+    }
+
+    fn callout_height(&self, card_width: f32) -> f32 {
+        if self.callout.is_some() {
+            CALLOUT_HEIGHT
+        } else {
+            self.reason.iter().map(|setting| setting.height(card_width - 2.0 * CALLOUT_MARGIN)).sum()
+        }
+    }
+
+    /// Adds the card to a canvas.
+    pub(crate) fn draw(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, head: Head) {
+        let face = Face {
+            head,
+            // A workload of another namespace is as real as those in the frame.
+            is_outside: self.is_outside && (!self.card.symbol.is_workload() || self.card.objects.is_empty()),
+            shared_words: self.shared_words,
+            ..Face::new(self.card.symbol, Format::Card)
+        };
+        let at = self.card.draw_as(canvas, parent, rect, face);
+        if self.has_callout() && head != Head::Line {
+            let reason = || self.reason.iter().map(|setting| Caption::Setting(Box::new(setting.clone()))).collect();
+            let (captions, h) = (self.callout.clone().unwrap_or_else(reason), self.callout_height(rect.w));
+            let y = rect.bottom() - h - CALLOUT_MARGIN;
+            let inside = Rect { x: rect.x + CALLOUT_MARGIN, y, w: rect.w - 2.0 * CALLOUT_MARGIN, h };
+            let id = group("callout", &self.card.rank.unwrap_or_default().to_string());
+            canvas.add(Some(at), inside, Shape::Callout, &Card { health: Health::Broken, ..Card::new(id, captions) });
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Chooses the icon of a card.
+
+use porthole_base::kind::Kind;
+use porthole_model::identity::stores::{DATABASES, QUEUES, names_store};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::records::{Record, drawn_role};
+
+use crate::scene::Symbol;
+use crate::traffic::routes::is_way_in;
+
+/// The default ports of `MySQL`, `PostgreSQL`, Redis, Cassandra, Memcached and `MongoDB`; and those of NATS, AMQP and Kafka.
+const DATABASE_PORTS: [&str; 6] = ["3306", "5432", "6379", "9042", "11211", "27017"];
+const QUEUE_PORTS: [&str; 3] = ["4222", "5672", "9092"];
+
+pub(in crate::diagram) fn of_object(id: &ObjectRef) -> Symbol {
+    match &id.kind {
+        _ if id.is_outside_host() => Symbol::Outside,
+        kind if is_way_in(kind) || ["Gateway", "VirtualService", "IngressRoute"].contains(&kind.name()) => Symbol::Entry,
+        Kind::Pod | Kind::Deployment | Kind::ReplicaSet | Kind::ReplicationController => Symbol::Workload,
+        Kind::StatefulSet => Symbol::StatefulSet,
+        Kind::DaemonSet => Symbol::DaemonSet,
+        Kind::Job | Kind::CronJob => Symbol::Job,
+        Kind::Service => Symbol::Service,
+        Kind::ConfigMap => Symbol::Config,
+        Kind::Secret | Kind::ServiceAccount => Symbol::Secret,
+        Kind::PersistentVolumeClaim | Kind::PersistentVolume | Kind::StorageClass => Symbol::Volume,
+        Kind::NetworkPolicy | Kind::PodDisruptionBudget | Kind::ResourceQuota | Kind::LimitRange => Symbol::Guard,
+        kind if kind.name().contains("Webhook") => Symbol::Guard,
+        _ => Symbol::Other,
+    }
+}
+
+/// What a workload runs says more than its kind, except for a Job.
+pub(super) fn of_workload(id: &ObjectRef, image: Option<&str>, record: Option<&Record>) -> Symbol {
+    let own = of_object(id);
+    if own == Symbol::Job {
+        return own;
+    }
+    let store = of_kind(&id.kind).or(image.and_then(of_name)).or_else(|| of_name(&id.name));
+    let role = record.and_then(|record| drawn_role(record.product())).map(Symbol::Role);
+    store.or(role).unwrap_or(if own.is_workload() { own } else { Symbol::Workload })
+}
+
+/// A database or a queue, by a name or an image, as in `orders-db`, `postgres-main` and `postgres:16`.
+pub(super) fn of_name(name: &str) -> Option<Symbol> {
+    let name = name.split(':').next()?;
+    let of_word = |word: &str| DATABASES.contains(&word).then_some(Symbol::Database).or(QUEUES.contains(&word).then_some(Symbol::Queue));
+    // At the beginning, only the name of a product counts: `queue-master` reads a queue.
+    let first = name.split(['-', '_']).next().filter(|word| !["cache", "queue"].contains(word) && names_store(name) == Some(true));
+    name.rsplit(['-', '_']).next().and_then(of_word).or_else(|| of_word(first?))
+}
+
+pub(super) fn of_port(port: &str) -> Option<Symbol> {
+    DATABASE_PORTS.contains(&port).then_some(Symbol::Database).or(QUEUE_PORTS.contains(&port).then_some(Symbol::Queue))
+}
+
+/// A database or a queue, by the kind or the API group of a custom resource.
+fn of_kind(kind: &Kind) -> Option<Symbol> {
+    let name = kind.is_custom().then(|| kind.name().to_ascii_lowercase())?;
+    name.split('.').find_map(|part| of_name(part.trim_end_matches("cluster")))
+}
