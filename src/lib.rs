@@ -47,9 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod link; // chooses what goes into a shared link or file
-
-#[doc(hidden)]
 pub mod teach; // lessons, drills, the gallery and the examples
 
 #[doc(hidden)]

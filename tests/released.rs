@@ -6,8 +6,6 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use porthole::link::contents::NAME;
-use porthole::link::notes::Notes;
 use porthole::teach::drill::Drill;
 use porthole::ui::saved::session_file;
 use porthole_base::i18n::{Lang, Phrase};
@@ -17,6 +15,8 @@ use porthole_diagnose::rules::RULES;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::parse::correction::Correction;
 use porthole_session::Session;
+use porthole_share::contents::NAME;
+use porthole_share::notes::Notes;
 use serde_json::{Map, Value, json};
 
 mod calls;
@@ -122,7 +122,7 @@ fn links_and_files_open_whole() {
 fn a_link_keeps_its_note() {
     let cases: Value = serde_json::from_slice(&fs::read("tests/released/b93465e7/shared.json").expect("cases")).expect("JSON");
     let payload = Payload::of_file(cases[1]["link"].as_str().expect("a link").as_bytes()).expect("a payload");
-    let cover = porthole::link::cover::Cover::read(&payload.notes);
+    let cover = porthole_share::cover::Cover::read(&payload.notes);
     assert_eq!(cover.note, "Please look at this");
 }
 

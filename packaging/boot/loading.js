@@ -1,4 +1,4 @@
-// While the page loads, shows how much has arrived, and the headline that src/link/headline.rs put into the address.
+// While the page loads, shows how much has arrived, and the headline that crates/share/src/headline.rs put into the address.
 (function () {
   'use strict';
   const MAX_CHARS = 100;

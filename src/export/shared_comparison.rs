@@ -7,12 +7,12 @@ use porthole_explain::compare::compare;
 use porthole_read::ingest::link_format::Payload;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::Contents;
 
 use crate::export::compared::compose_comparison;
 use crate::export::document::Block;
 use crate::export::markdown::markdown;
-use crate::link::outgoing::Outgoing;
-use crate::link::outgoing::contents::Contents;
 
 /// The lines of the notes that hold the second side, as a link's payload, and the user's choice of the order. Earlier releases skip them.
 const SECOND_SIDE: &str = "\ncompared\t";

@@ -13,7 +13,7 @@ const LOGIC: [&str; 5] = [
     "crates/model/src/query/",
     "crates/session/src/report.rs",
     "crates/explain/src/compare/follow_up.rs",
-    "src/link",
+    "crates/share/src",
 ];
 
 /// Code that two rules share belongs in `model` or in `diagnose::families`.

@@ -2,10 +2,10 @@
 //!
 //! The objects of each case in `calls/cases.txt` are added to `services.yaml`. An expectation `CALLER SERVICE:PORT` is one call.
 
-use porthole::link::outgoing::contents::Scope;
 use porthole::{Report, Session};
 use porthole_model::calls::calls;
 use porthole_redact::aliases::HideOptions;
+use porthole_share::outgoing::contents::Scope;
 use serde_json::{Value, json};
 
 use crate::support::fixture::Cases;

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use porthole::link::cover::Cover;
-use porthole::link::notes::Notes;
 use porthole::ui::input::{Input, Origin};
 use porthole::ui::saved::session_file::write;
 use porthole::ui::state::msg::{Msg, Opened};
 use porthole::ui::state::{AppState, update};
+use porthole_share::cover::Cover;
+use porthole_share::notes::Notes;
 
 fn after(state: &AppState, msgs: impl IntoIterator<Item = Msg>) -> AppState {
     msgs.into_iter().fold(state.clone(), |state, msg| update(&state, msg))

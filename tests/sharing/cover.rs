@@ -1,18 +1,18 @@
 //! A link carries the sender's note, incident and log, masked like the rest.
 
-use porthole::link::cover::{Cover, CoverDraft};
-use porthole::link::headline::with_headline;
-use porthole::link::names::aliases;
-use porthole::link::notes::Notes;
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::Contents;
-use porthole::link::review::review_text;
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::letters;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
+use porthole_share::cover::{Cover, CoverDraft};
+use porthole_share::headline::with_headline;
+use porthole_share::names::aliases;
+use porthole_share::notes::Notes;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::Contents;
+use porthole_share::review::review_text;
 
 use super::link::read;
 use crate::support::share::opened;

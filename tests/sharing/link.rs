@@ -2,11 +2,6 @@
 
 use std::sync::Mutex;
 
-use porthole::link::COMFORTABLE;
-use porthole::link::contents::NAME;
-use porthole::link::notes::Notes;
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::Scope;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Finding;
 use porthole_model::object_ref::ObjectRef;
@@ -14,6 +9,11 @@ use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::aliases::HideOptions;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::COMFORTABLE;
+use porthole_share::contents::NAME;
+use porthole_share::notes::Notes;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::Scope;
 
 use crate::support::parallel;
 use crate::support::share;
@@ -45,7 +45,7 @@ fn a_received_change_is_never_bare() {
 
 /// The findings and incidents as text, with their evidence lines if `quoted` is set.
 fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
-    let outgoing = porthole::link::redacted::Redacted::new(session, report);
+    let outgoing = porthole_share::redacted::Redacted::new(session, report);
     let report = outgoing.report();
     let quotes = |it: &Finding| it.evidence.iter().map(|it| plain(&outgoing.line_text(it.span).2)).collect::<Vec<_>>();
     let quotes = |it: &Finding| if quoted { quotes(it) } else { Vec::new() };
@@ -58,7 +58,7 @@ fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
 }
 
 fn evidence_lines(session: &Session, report: &Report) -> Vec<String> {
-    let redacted = porthole::link::redacted::Redacted::new(session, report);
+    let redacted = porthole_share::redacted::Redacted::new(session, report);
     let evidence = redacted.report().diagnosis.findings.iter().flat_map(|finding| finding.evidence.iter());
     evidence.map(|line| plain(&redacted.line_text(line.span).2)).collect()
 }

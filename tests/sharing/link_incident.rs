@@ -4,7 +4,6 @@ use porthole::export::captions::caption_text;
 use porthole::export::compose::summary::summary;
 use porthole::export::line::Line;
 use porthole::export::markdown::markdown;
-use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_explain::panel::explain;
@@ -13,6 +12,7 @@ use porthole_layout::request::LayoutRequest;
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 use porthole_session::report::excerpt::is_incident_excerpt;
+use porthole_share::outgoing::contents::Scope;
 
 use super::link::{opened, read};
 use crate::support::fixture::Cases;

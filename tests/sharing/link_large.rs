@@ -1,12 +1,12 @@
 //! If a cluster is too large for a link, the link carries only its incidents.
 
-use porthole::link::MOST;
-use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_session::Session;
 use porthole_session::report::Report;
 use porthole_session::report::excerpt::{cut_lines, is_incident_excerpt};
+use porthole_share::MOST;
+use porthole_share::outgoing::contents::Scope;
 
 use super::link::{Inputs, Names, aligned, opened, read};
 use crate::support::share;

@@ -1,13 +1,13 @@
 //! A link keeps the class, module, migration or route that a fault is about, and no private value in the same place.
 
-use porthole::link::cover::CoverDraft;
-use porthole::link::names::aliases;
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::Scope;
-use porthole::link::review::review_text;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
+use porthole_share::cover::CoverDraft;
+use porthole_share::names::aliases;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::Scope;
+use porthole_share::review::review_text;
 
 use super::link::read;
 use crate::support::share::{self, HIDE_ALL};

@@ -8,7 +8,6 @@ use porthole::export::drawio::drawio;
 use porthole::export::line::Line;
 use porthole::export::mermaid::mermaid;
 use porthole::export::text::text;
-use porthole::link::names::aliases;
 use porthole::teach::drill::Drill;
 use porthole::ui::route::part_word;
 use porthole::ui::worker::protocol::AnalysisOptions;
@@ -28,6 +27,7 @@ use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::names::aliases;
 
 use crate::support::share;
 

@@ -1,11 +1,5 @@
 //! Shares a report as the terminal program and the page do.
 
-use porthole::link::contents::NAME;
-use porthole::link::cover::CoverDraft;
-use porthole::link::names::aliases;
-use porthole::link::notes::Notes;
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole::ui::worker::protocol::{AnalysisOptions, Response};
 use porthole::ui::worker::sharing::{Review, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
@@ -14,6 +8,12 @@ use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::HideOptions;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::contents::NAME;
+use porthole_share::cover::CoverDraft;
+use porthole_share::names::aliases;
+use porthole_share::notes::Notes;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::{Contents, Scope};
 
 pub const HIDE_ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
 

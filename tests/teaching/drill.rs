@@ -4,8 +4,6 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::Scope;
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::answer::Answer;
 use porthole::teach::drill::exercise::{Exercise, Judgement, OTHERS};
@@ -16,6 +14,8 @@ use porthole::teach::drill::sheet::Sheet;
 use porthole_diagnose::rules::RULES;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::Scope;
 
 use crate::support::fixture::Cases;
 use crate::support::parallel;

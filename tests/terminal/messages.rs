@@ -1,6 +1,6 @@
 //! Links inside chat messages, and whole links to a hosted page.
 
-use porthole::link::message::find_link;
+use porthole_share::message::find_link;
 
 use crate::support::program::{err, fed, out, porthole, run};
 

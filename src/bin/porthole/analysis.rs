@@ -3,8 +3,6 @@
 use std::path::PathBuf;
 
 use porthole::export::clean::printable;
-use porthole::link::contents::{NAME, PREFIX};
-use porthole::link::incoming::SHARED_HEAD_LEN;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_read::ingest::link_format::saved_page::is_page;
@@ -12,6 +10,8 @@ use porthole_read::ingest::link_format::wrapped::is_parcel;
 use porthole_redact::masks::Masks;
 use porthole_session::Session;
 use porthole_session::report::{Report, stop_notices};
+use porthole_share::contents::{NAME, PREFIX};
+use porthole_share::incoming::SHARED_HEAD_LEN;
 
 use crate::inputs::{self, Input};
 use crate::options::Options;

@@ -5,8 +5,6 @@ use std::time::Duration;
 
 use anstream::ColorChoice;
 use porthole::export::compose::assistant::MIN_ASSISTANT_SIZE;
-use porthole::link::outgoing::contents::Scope;
-use porthole::link::page_url::page_url;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::dismissal::Dismissal;
@@ -15,6 +13,8 @@ use porthole_layout::request::Picture;
 use porthole_model::quantity::milli;
 use porthole_redact::aliases::HideOptions;
 use porthole_session::collect::resources::is_name;
+use porthole_share::outgoing::contents::Scope;
+use porthole_share::page_url::page_url;
 
 use crate::environment::lang_of;
 use crate::options::{Drawing, Format, Options};

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use porthole::link::contents::NAME;
-use porthole::link::message::find_link;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_read::ingest::origin::Origin;
+use porthole_share::contents::NAME;
+use porthole_share::message::find_link;
 
 use crate::folder::{Entry, files};
 use crate::origins::{Files, stdin};

@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anstream::ColorChoice;
-use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_diagnose::result::dismissal::Dismissal;
@@ -13,6 +12,7 @@ use porthole_diagnose::result::finding::Severity;
 use porthole_layout::request::Picture;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
+use porthole_share::outgoing::contents::Scope;
 
 /// A field is named after the option that sets it; see `flags.rs`.
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]

@@ -7,13 +7,13 @@ use std::hash::{BuildHasher, RandomState};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use porthole::link::cover::Cover;
-use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_read::ingest::link_format::Payload;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::cover::Cover;
+use porthole_share::outgoing::contents::Scope;
 
 use self::page::{Page, open_in_browser};
 use crate::options::Options;

@@ -1,16 +1,16 @@
 //! Makes what the terminal program shares, and prints the list that its sender reviews.
 
 use porthole::export::clean::printable;
-use porthole::link::cover::CoverDraft;
-use porthole::link::names::aliases;
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::{Contents, Scope};
-use porthole::link::quotes::Quote;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_read::ingest::link_format::Payload;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::cover::CoverDraft;
+use porthole_share::names::aliases;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::{Contents, Scope};
+use porthole_share::quotes::Quote;
 
 use crate::options::{Format, Options};
 use crate::output::{log_part, notice};

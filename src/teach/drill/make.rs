@@ -12,10 +12,10 @@ use porthole_read::parse::fence::is_fence;
 use porthole_redact::aliases::HideOptions;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::names::aliases;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::quotes::Quote;
 
-use crate::link::names::aliases;
-use crate::link::outgoing::Outgoing;
-use crate::link::quotes::Quote;
 use crate::teach::drill::Drill;
 
 /// Replaces every category of name with pseudonyms.

@@ -4,9 +4,9 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_model::query::workload::workload_name;
+use porthole_share::quotes::Quote;
 use serde::{Deserialize, Serialize};
 
-use crate::link::quotes::Quote;
 use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::{Briefing, Exercise, Judgement, Solution};
 

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use porthole_base::i18n::Text;
+use porthole_share::{COMFORTABLE, MOST};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::link::{COMFORTABLE, MOST};
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::drill::answer::solution;

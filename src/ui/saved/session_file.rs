@@ -12,8 +12,8 @@ use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact as redact;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
+use porthole_share::cover::Cover;
 
-use crate::link::cover::Cover;
 use crate::ui::input::{Input, Origin};
 use crate::ui::route::{Route, decode, encode, parse_part, part_word};
 use crate::ui::saved::state::SavedAs;

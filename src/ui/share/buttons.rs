@@ -1,9 +1,9 @@
 //! The buttons of the share dialog. They wait until the list above them is that of the current choices.
 
 use porthole_base::i18n::Text;
+use porthole_share::{COMFORTABLE, MOST};
 use yew::prelude::*;
 
-use crate::link::{COMFORTABLE, MOST};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::share::export::{ExportTarget, Format, copies_summary, exports, saves_file};

@@ -1,10 +1,10 @@
 //! The field for the address of a team's hosted page. With it, a page from a file or from this machine gives whole links.
 
+use porthole_share::page_url::page_url;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::link::page_url::page_url;
 use crate::ui::context::{App, storage};
 use crate::ui::share::strings as share;
 use crate::ui::state::msg::Msg;

@@ -1,9 +1,9 @@
 //! What the sender reviews: the facts on request, and every quote with a box that strikes it out.
 
 use porthole_base::visible::reveal_for_page;
+use porthole_share::quotes::Quote;
 use yew::prelude::*;
 
-use crate::link::quotes::Quote;
 use crate::ui::context::App;
 use crate::ui::share::strings as share;
 use crate::ui::state::msg::Msg;

@@ -5,12 +5,12 @@ use std::time::Duration;
 
 use porthole_base::i18n::Text;
 use porthole_base::span::Span;
+use porthole_share::cover::{CoverDraft, MAX_NOTE_CHARS};
+use porthole_share::outgoing::contents::{Contents, Scope};
 use web_sys::HtmlInputElement;
 use yew::platform::time::sleep;
 use yew::prelude::*;
 
-use crate::link::cover::{CoverDraft, MAX_NOTE_CHARS};
-use crate::link::outgoing::contents::{Contents, Scope};
 use crate::ui::context::App;
 use crate::ui::lesson::strings as lesson;
 use crate::ui::share::address::address_with_headline;

@@ -1,10 +1,10 @@
 //! Turns files into inputs, whether they were chosen, dropped or pasted.
 
 use js_sys::Uint8Array;
+use porthole_share::incoming::{SHARED_HEAD_LEN, may_be_shared};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, File, FileList};
 
-use crate::link::incoming::{SHARED_HEAD_LEN, may_be_shared};
 use crate::ui::context::App;
 use crate::ui::start::shared::open_or_add;
 use crate::ui::state::msg::Msg;

@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use porthole_read::ingest::link_format::Payload;
+use porthole_share::contents::NAME;
+use porthole_share::cover::Cover;
+use porthole_share::incoming::find_shared;
+use porthole_share::message::FoundLink;
+use porthole_share::notes::Notes;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
 use crate::export::shared_comparison::second_side;
-use crate::link::contents::NAME;
-use crate::link::cover::Cover;
-use crate::link::incoming::find_shared;
-use crate::link::message::FoundLink;
-use crate::link::notes::Notes;
 use crate::teach::drill::parcel::is_drill;
 use crate::ui::context::App;
 use crate::ui::drill::effects::play_payload;

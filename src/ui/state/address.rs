@@ -1,8 +1,8 @@
 //! Converts between the state and a [`Route`].
 
 use porthole_layout::request::Grouping;
+use porthole_share::MOST;
 
-use crate::link::MOST;
 use crate::teach::drill::parcel::is_drill;
 use crate::ui::route::Route;
 use crate::ui::state::AppState;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_read::parse;
 use porthole_read::parse::correction::Correction;
+use porthole_share::notes::Notes;
 
-use crate::link::notes::Notes;
 use crate::ui::input::{Input, Origin, TOO_LARGE};
 use crate::ui::lines::Lines;
 use crate::ui::shell::notice_strings;

@@ -12,9 +12,9 @@ use porthole_model::part::PartId;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::aliases::HideOptions;
 use porthole_redact::hit::Tally;
+use porthole_share::cover::Cover;
+use porthole_share::notes::Notes;
 
-use crate::link::cover::Cover;
-use crate::link::notes::Notes;
 use crate::ui::drill::state::DrillMsg;
 use crate::ui::input::Input;
 use crate::ui::lesson::class_state::ClassMsg;

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::link::cover::Cover;
+use porthole_share::cover::Cover;
+
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;
 

@@ -1,9 +1,9 @@
 //! Small queries on the document and the window.
 
+use porthole_share::message::find_link;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 
-use crate::link::message::find_link;
 use crate::ui::route::Route;
 
 pub fn element(id: &str) -> Option<Element> {

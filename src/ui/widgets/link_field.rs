@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use porthole_base::i18n::Text;
+use porthole_share::headline::{MAX_MAIL_LEN, MAX_QR_LEN};
+use porthole_share::page_url::{is_loopback, page_url};
+use porthole_share::qr::qr;
+use porthole_share::{COMFORTABLE, MOST};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::link::headline::{MAX_MAIL_LEN, MAX_QR_LEN};
-use crate::link::page_url::{is_loopback, page_url};
-use crate::link::qr::qr;
-use crate::link::{COMFORTABLE, MOST};
 use crate::ui::context::{App, storage};
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;

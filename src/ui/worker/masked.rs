@@ -5,9 +5,8 @@ use porthole_diagnose::result::finding::Finding;
 use porthole_redact::masks::Masks;
 use porthole_session::Session;
 use porthole_session::report::Report;
-
-use crate::link::cover::CoverDraft;
-use crate::link::outgoing::contents::{Contents, Scope};
+use porthole_share::cover::CoverDraft;
+use porthole_share::outgoing::contents::{Contents, Scope};
 
 /// A masked copy of a session, analysed.
 pub(super) struct MaskedCopy {

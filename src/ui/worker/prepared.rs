@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 use porthole_session::report::Report;
+use porthole_share::cover::CoverDraft;
+use porthole_share::names::{aliases, aliases_in_order};
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::Scope;
 
 use crate::export::shared_comparison::{shared_sides, with_second_side};
-use crate::link::cover::CoverDraft;
-use crate::link::names::{aliases, aliases_in_order};
-use crate::link::outgoing::Outgoing;
-use crate::link::outgoing::contents::Scope;
 use crate::teach::lesson::questions;
 use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::sharing::Sharing;

@@ -25,10 +25,10 @@ use porthole_redact::hit::Tally;
 use porthole_redact::masks::Masks;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::cover::CoverDraft;
+use porthole_share::outgoing::contents::Contents;
 
 use crate::export::json::json;
-use crate::link::cover::CoverDraft;
-use crate::link::outgoing::contents::Contents;
 use crate::teach::lesson::{Question, Step, questions, steps};
 use crate::ui::lesson::excerpts::{Excerpt, excerpts};
 use crate::ui::logs::reader::{Page, PageRequest, Reader};

@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use porthole::link::outgoing::contents::Scope;
-use porthole::link::quotes::Quote;
 use porthole::teach::drill::Drill;
 use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};
@@ -12,6 +10,8 @@ use porthole_base::i18n::Lang;
 use porthole_layout::diagram::DiagramRequest;
 use porthole_layout::request::{LayoutRequest, Picture};
 use porthole_read::ingest::link_format::Payload;
+use porthole_share::outgoing::contents::Scope;
+use porthole_share::quotes::Quote;
 
 use super::*;
 use crate::support::share::{form, review, worker};

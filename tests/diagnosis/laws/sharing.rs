@@ -1,8 +1,8 @@
 //! Sharing: a link or a saved file gives the same incidents as its text, and the story continues for its recipient.
 
-use porthole::link::contents::NAME;
-use porthole::link::outgoing::contents::Scope;
 use porthole_read::ingest::link_format::Payload;
+use porthole_share::contents::NAME;
+use porthole_share::outgoing::contents::Scope;
 
 use super::*;
 use crate::support::share;
@@ -17,7 +17,7 @@ pub(super) fn difference(text: &str, is_link: bool) -> Option<String> {
     recipient.add(NAME, if is_link { Payload::of_link(&shared.payload().link()).unwrap().file() } else { shared.payload().file() });
     let headlines = |it: &Diagnosis| it.incidents.iter().map(|it| it.headline.en.clone()).collect::<Vec<_>>();
     // A headline loses the private values that it quotes.
-    let sent = (incidents(&report.diagnosis), headlines(&porthole::link::redacted::Redacted::new(&session, &report).report().diagnosis));
+    let sent = (incidents(&report.diagnosis), headlines(&porthole_share::redacted::Redacted::new(&session, &report).report().diagnosis));
     let opened = recipient.analyze().diagnosis;
     let received = (incidents(&opened), headlines(&opened));
     (sent != received || shared.differs).then(|| format!("{sent:?} became {received:?}"))

@@ -1,8 +1,8 @@
 //! Unknown programs: an error that no entry knows is still quoted, beside the workload that fails with it and its last change.
 
 use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
-use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::Lang;
+use porthole_share::outgoing::contents::Scope;
 
 use super::outages::{pod, table};
 use super::*;

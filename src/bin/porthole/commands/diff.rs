@@ -8,7 +8,6 @@ use porthole::export::json::compared::compared_json;
 use porthole::export::line::Line;
 use porthole::export::shared_comparison::shared_sides;
 use porthole::export::short_comparison::short_comparison;
-use porthole::link::outgoing::contents::Contents;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
@@ -18,6 +17,7 @@ use porthole_explain::compare::compare;
 use porthole_explain::compare::comparison::Comparison;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::outgoing::contents::Contents;
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::{analyze, apply_masks, session, warn_of_stops, warn_of_unused_masks};

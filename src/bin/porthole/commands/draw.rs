@@ -1,12 +1,12 @@
 //! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
 use porthole::export::picture::poster::Poster;
-use porthole::link::outgoing::contents::Contents;
-use porthole::link::redacted::Redacted;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
 use porthole_layout::diagram::for_file;
 use porthole_layout::request::LayoutRequest;
+use porthole_share::outgoing::contents::Contents;
+use porthole_share::redacted::Redacted;
 
 use super::{Command, LARGEST_CLUSTER, PATHS};
 use crate::analysis::analyzed;

@@ -4,8 +4,6 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, IsTerminal};
 use std::path::PathBuf;
 
-use porthole::link::outgoing::contents::Scope;
-use porthole::link::review::review_text;
 use porthole::teach::drill::Drill;
 use porthole::teach::drill::exercise::Exercise;
 use porthole::teach::drill::make::{self, make};
@@ -14,6 +12,8 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::{phrase, text};
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
+use porthole_share::outgoing::contents::Scope;
+use porthole_share::review::review_text;
 
 use super::open::{payload, shared_payload};
 use super::{Command, Operands, Table};

@@ -1,13 +1,13 @@
 //! `porthole link`: the fragment of a link, or the text that the link would carry.
 
-use porthole::link::cover::MAX_NOTE_CHARS;
-use porthole::link::headline::with_headline;
-use porthole::link::outgoing::contents::Scope;
-use porthole::link::page_url::page_url;
-use porthole::link::review::review_text;
-use porthole::link::{COMFORTABLE, MOST};
 use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::{phrase, text};
+use porthole_share::cover::MAX_NOTE_CHARS;
+use porthole_share::headline::with_headline;
+use porthole_share::outgoing::contents::Scope;
+use porthole_share::page_url::page_url;
+use porthole_share::review::review_text;
+use porthole_share::{COMFORTABLE, MOST};
 
 use super::{Command, PATHS};
 use crate::analysis::analyzed;

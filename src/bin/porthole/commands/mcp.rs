@@ -2,9 +2,9 @@
 
 use std::io;
 
-use porthole::link::outgoing::contents::Scope;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_share::outgoing::contents::Scope;
 
 use super::{Command, LARGEST_CLUSTER, PATHS};
 use crate::NOT_KUBECTL;

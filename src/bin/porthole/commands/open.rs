@@ -4,11 +4,6 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use porthole::export::shared_comparison::second_side;
-use porthole::link::contents::NAME;
-use porthole::link::cover::Cover;
-use porthole::link::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
-use porthole::link::message::find_link;
-use porthole::link::notes::Notes;
 use porthole::teach::drill::parcel::is_drill;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
@@ -17,6 +12,11 @@ use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 use porthole_read::ingest::link_format::wrapped::{file_of_link, is_parcel};
 use porthole_session::Session;
+use porthole_share::contents::NAME;
+use porthole_share::cover::Cover;
+use porthole_share::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
+use porthole_share::message::find_link;
+use porthole_share::notes::Notes;
 
 use super::diagnose::DIAGNOSE;
 use super::diff::print_comparison;

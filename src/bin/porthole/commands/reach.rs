@@ -2,11 +2,11 @@
 
 use porthole::export::clean::printable;
 use porthole::export::document::{Block, Quotation};
-use porthole::link::outgoing::Outgoing;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_diagnose::reach::{self, Hop, Outcome, Reach};
+use porthole_share::outgoing::Outgoing;
 use serde_json::{Value, json};
 
 use super::{Command, EXIT_CODES, EXIT_NOT_KUBECTL, Operands, Table};

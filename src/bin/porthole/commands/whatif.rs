@@ -1,12 +1,12 @@
 //! `porthole whatif`: the single points of failure, or the effects of a given failure.
 
 use porthole::export::whatif;
-use porthole::link::outgoing::Outgoing;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
 use porthole_explain::whatif::course;
 use porthole_explain::whatif::failure::read;
 use porthole_explain::whatif::ranking::single_points;
+use porthole_share::outgoing::Outgoing;
 
 use super::{Command, LARGEST_CLUSTER, PATHS, Table};
 use crate::NOT_KUBECTL;

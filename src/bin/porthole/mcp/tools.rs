@@ -5,14 +5,14 @@ use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_tex
 use porthole::export::compose::object::{object_blocks, object_of_line};
 use porthole::export::document::{Block, Quotation};
 use porthole::export::markdown::markdown;
-use porthole::link::outgoing::Outgoing;
-use porthole::link::outgoing::contents::{Contents, Scope};
 use porthole_base::kind::Kind;
 use porthole_diagnose::reach::reach;
 use porthole_explain::find::find;
 use porthole_model::object_ref::ObjectRef;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_share::outgoing::Outgoing;
+use porthole_share::outgoing::contents::{Contents, Scope};
 use serde_json::{Map, Value, json};
 
 use crate::commands::reach::blocks as reach_blocks;
