@@ -47,9 +47,6 @@
 // module's own documentation from the crate root.
 
 #[doc(hidden)]
-pub mod teach; // lessons, drills, the gallery and the examples
-
-#[doc(hidden)]
 pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
 
 #[cfg(feature = "web")]

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use porthole::teach::drill::Drill;
 use porthole::ui::saved::session_file;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_catalogue::entries::{entries, entry};
@@ -17,6 +16,7 @@ use porthole_read::parse::correction::Correction;
 use porthole_session::Session;
 use porthole_share::contents::NAME;
 use porthole_share::notes::Notes;
+use porthole_teach::drill::Drill;
 use serde_json::{Map, Value, json};
 
 mod calls;

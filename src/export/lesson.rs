@@ -3,10 +3,10 @@
 use porthole_base::i18n::{Lang, Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::finding::{Evidence, Place};
+use porthole_teach::lesson::{Question, Step};
 
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
-use crate::teach::lesson::{Question, Step};
 
 const LESSON: Text = text!("The lesson", "课程");
 const SHEET: Text = text!("Worksheet", "练习题");

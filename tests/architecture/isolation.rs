@@ -53,7 +53,7 @@ fn the_product_names_no_recorded_cluster_and_no_machine() {
             }
         }
     }
-    for path in ["crates/diagnose/src", "crates/explain/src", "crates/model/src", "crates/read/src/parse", "src/teach"]
+    for path in ["crates/diagnose/src", "crates/explain/src", "crates/model/src", "crates/read/src/parse", "crates/teach/src"]
         .iter()
         .flat_map(|it| crate::support::source::files(it, "yaml"))
     {

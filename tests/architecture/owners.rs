@@ -8,7 +8,7 @@ const CONCEPTS: [(&[&str], &[&str], usize); 6] = [
     (&["crates/base/src/command_line"], &["k", "kubecolor", "microk8s.kubectl", "kubectx", "kubens", "use-context"], 2),
     // The plugin has options of its own, and writes commands. A drill offers the commonest options for completion.
     (
-        &["crates/base/src/command_line", "src/bin/", "crates/session/src/collect/", "src/teach/drill/kubectl/complete.rs"],
+        &["crates/base/src/command_line", "src/bin/", "crates/session/src/collect/", "crates/teach/src/drill/kubectl/complete.rs"],
         &["--namespace", "--selector", "--all-namespaces", "--previous"],
         3,
     ),

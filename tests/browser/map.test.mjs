@@ -7,7 +7,7 @@ import { corpus } from './corpus.mjs';
 import { showView, unfold, viewBecomes } from './lesson.mjs';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
-const bookshop = await readFile(new URL('../../src/teach/examples/bookshop.txt', import.meta.url), 'utf8');
+const bookshop = await readFile(new URL('../../crates/teach/src/examples/bookshop.txt', import.meta.url), 'utf8');
 const healthy = await corpus('01-healthy-kubeadm-calico');
 
 /**

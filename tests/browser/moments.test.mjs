@@ -11,7 +11,7 @@ const PHONE = { width: 390, height: 844 };
 const read = (/** @type {string} */ path) => readFile(new URL(`../../${path}`, import.meta.url), 'utf8');
 const recording = async (/** @type {string} */ name) => gunzipSync(await readFile(new URL(`../../lab/recordings/${name}.txt.gz`, import.meta.url))).toString();
 const [fault, repaired] = await Promise.all([recording('missing-key.fault'), recording('missing-key.repaired')]);
-const bookshop = await read('src/teach/examples/bookshop.txt');
+const bookshop = await read('crates/teach/src/examples/bookshop.txt');
 
 test('the strip stands below the diagram, opens the whole timeline, and follows the repair', async (t) => {
   const { page } = await openPage(t, { viewport: LAPTOP });

@@ -18,7 +18,7 @@ const recorded = new URL('pictures/', import.meta.url);
 const found = new URL('../../target/pictures/', import.meta.url);
 
 const cluster = await corpus('04-node-notready');
-const bookshop = await readFile(new URL('../../src/teach/examples/bookshop.txt', import.meta.url), 'utf8');
+const bookshop = await readFile(new URL('../../crates/teach/src/examples/bookshop.txt', import.meta.url), 'utf8');
 const shots = [
   { name: 'architecture', text: together, view: 'architecture' },
   { name: 'architecture-dark', text: together, view: 'architecture', colorScheme: 'dark' },

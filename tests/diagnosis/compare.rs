@@ -91,14 +91,14 @@ fn each_comparison_matches_its_snapshot() {
 
 #[test]
 fn the_lesson_after_etcd_has_returned() {
-    let both = read(&folder("src/teach/examples/lesson"), &folder("src/teach/examples/lesson-mended"));
+    let both = read(&folder("crates/teach/src/examples/lesson"), &folder("crates/teach/src/examples/lesson-mended"));
     insta::assert_snapshot!("the-lesson-mended", both.rendered());
     assert_eq!(both.compare().trend, Trend::Better);
 }
 
 #[test]
 fn the_older_output_is_detected_in_either_order() {
-    let (before, after) = (folder("src/teach/examples/lesson"), folder("src/teach/examples/lesson-mended"));
+    let (before, after) = (folder("crates/teach/src/examples/lesson"), folder("crates/teach/src/examples/lesson-mended"));
     let (right, wrong) = (read(&before, &after).compare(), read(&after, &before).compare());
     assert_eq!((right.swapped, wrong.swapped, right.known_by), (false, true, KnownBy::Ages));
     assert_eq!((right.headline, right.trend), (wrong.headline, wrong.trend));
@@ -111,13 +111,13 @@ fn the_older_output_is_detected_in_either_order() {
 #[test]
 fn the_worker_shows_either_side_and_quotes_both() {
     let mut worker = WorkerState::default();
-    for (name, bytes) in folder("src/teach/examples/lesson") {
+    for (name, bytes) in folder("crates/teach/src/examples/lesson") {
         worker.add(&name, Box::new(bytes));
     }
     let missing = |result: &ReportSummary<'_>| result.diagnosis.findings.iter().any(|it| it.rule == "etcd-member-missing");
     let alone = worker.analyze(AnalysisOptions::default()).0.sources.len();
     worker.aside();
-    for (name, bytes) in folder("src/teach/examples/lesson-mended") {
+    for (name, bytes) in folder("crates/teach/src/examples/lesson-mended") {
         worker.add(&name, Box::new(bytes));
     }
     let (result, _): (ReportSummary<'static>, Scene) = decode(&encode(&worker.analyze(AnalysisOptions::default())).unwrap()).unwrap();
@@ -150,8 +150,12 @@ fn the_worker_shows_either_side_and_quotes_both() {
 #[test]
 fn a_text_does_not_differ_from_itself() {
     let mut files = Vec::new();
-    let mut folders =
-        vec![Path::new("tests/corpus").to_owned(), "tests/diagnosis/incidents".into(), "tests/rules".into(), "src/teach/examples".into()];
+    let mut folders = vec![
+        Path::new("tests/corpus").to_owned(),
+        "tests/diagnosis/incidents".into(),
+        "tests/rules".into(),
+        "crates/teach/src/examples".into(),
+    ];
     while let Some(folder) = folders.pop() {
         for path in fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
             if path.is_dir() { folders.push(path) } else { files.push(path) }

@@ -1,9 +1,9 @@
 //! The cache of the diagram changes no drawing.
 
-use porthole::teach::examples::EXAMPLES;
 use porthole_layout::diagram::level::Level;
 use porthole_layout::diagram::{DiagramCache, DiagramRequest, draw, draw_cached};
 use porthole_session::Session;
+use porthole_teach::examples::EXAMPLES;
 
 #[test]
 fn earlier_diagrams_leave_no_trace_in_later_ones() {

@@ -3,7 +3,6 @@
 use porthole::Lang;
 use porthole::export::captions::caption_text;
 use porthole::export::picture::poster::Poster;
-use porthole::teach::examples::PREVIEW;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_explain::panel::explain;
 use porthole_layout::diagram::{DiagramRequest, draw};
@@ -12,6 +11,7 @@ use porthole_layout::scene::face::Symbol;
 use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
+use porthole_teach::examples::PREVIEW;
 
 use super::drawn::invariants::check_diagram;
 use crate::support::{corpus, read, session};

@@ -1,6 +1,5 @@
 //! The worker: its answers reach the page unchanged, and depend only on the inputs that it has read.
 
-use porthole::teach::lesson::{Question, questions};
 use porthole::ui::route::part_word;
 use porthole::ui::worker::handler::Handler;
 use porthole::ui::worker::protocol::{AnalysisOptions, Request, Response, decode, encode};
@@ -14,6 +13,7 @@ use porthole_layout::layout;
 use porthole_layout::request::{LayoutRequest, Picture};
 use porthole_layout::scene::Scene;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
+use porthole_teach::lesson::{Question, questions};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 

@@ -95,7 +95,8 @@ fn all_pairs() -> Vec<Pair> {
     let found: Vec<_> = sources("src").iter().flat_map(pairs).collect();
     let wrong: Vec<&String> = found.iter().filter_map(|it| it.as_ref().err()).collect();
     assert!(wrong.is_empty(), "calls that cannot be read:\n{wrong:#?}");
-    let in_yaml = ["crates/diagnose/src", "crates/explain/src", "src/teach"].into_iter().flat_map(|folder| yaml_pairs(Path::new(folder)));
+    let in_yaml =
+        ["crates/diagnose/src", "crates/explain/src", "crates/teach/src"].into_iter().flat_map(|folder| yaml_pairs(Path::new(folder)));
     found.into_iter().flatten().chain(in_yaml).collect()
 }
 
@@ -126,7 +127,7 @@ fn placeholders(text: &str) -> BTreeSet<String> {
 #[test]
 fn the_texts_are_found() {
     assert!(all_pairs().len() > 50, "only {} texts were found in src/", all_pairs().len());
-    for path in ["crates/explain/src/articles", "crates/explain/src/flags", "crates/explain/src/glossary.yaml", "src/teach/lesson"] {
+    for path in ["crates/explain/src/articles", "crates/explain/src/flags", "crates/explain/src/glossary.yaml", "crates/teach/src/lesson"] {
         assert!(yaml_pairs(Path::new(path)).len() > 50, "too few texts were found in {path}");
     }
 }

@@ -8,7 +8,6 @@ use porthole::export::drawio::drawio;
 use porthole::export::line::Line;
 use porthole::export::mermaid::mermaid;
 use porthole::export::text::text;
-use porthole::teach::drill::Drill;
 use porthole::ui::route::part_word;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::protocol::Response;
@@ -28,6 +27,7 @@ use porthole_redact::masks::Masks;
 use porthole_session::Session;
 use porthole_session::report::Report;
 use porthole_share::names::aliases;
+use porthole_teach::drill::Drill;
 
 use crate::support::share;
 

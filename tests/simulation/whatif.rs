@@ -22,11 +22,11 @@
 
 use std::path::Path;
 
-use porthole::teach::examples::EXAMPLES;
 use porthole_explain::whatif::failure::{Failure, read};
 use porthole_explain::whatif::ranking::{Point, single_points};
 use porthole_explain::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict};
 use porthole_model::cluster::Cluster;
+use porthole_teach::examples::EXAMPLES;
 
 use crate::support;
 use crate::support::fixture::Cases;

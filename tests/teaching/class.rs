@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use porthole::teach::lesson::short_class::short_class;
-use porthole::teach::lesson::{every_question, steps};
 use porthole_model::part::PartId;
+use porthole_teach::lesson::short_class::short_class;
+use porthole_teach::lesson::{every_question, steps};
 
 use super::lesson::right;
 use crate::support::read;
@@ -68,7 +68,7 @@ fn the_homework_and_the_class_switch_off_the_same_node() {
     assert!(questions.iter().any(|it| it.id == "takeover" && it.ask.en.contains(node)));
     assert_eq!(right(&questions, "takeover"), Some("Until the node is back"));
 
-    let repaired = |file: &str| std::fs::read_to_string(format!("src/teach/examples/lesson-mended/{file}.txt")).unwrap();
+    let repaired = |file: &str| std::fs::read_to_string(format!("crates/teach/src/examples/lesson-mended/{file}.txt")).unwrap();
     let healthy = read(["get-nodes-wide", "get-pods-kube-system"].map(repaired).join("\n"));
     assert_eq!(right(&every_question(&healthy, 0), "takeover"), Some("About 15 seconds"));
 }

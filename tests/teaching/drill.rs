@@ -4,18 +4,18 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use porthole::teach::drill::Drill;
-use porthole::teach::drill::answer::Answer;
-use porthole::teach::drill::exercise::{Exercise, Judgement, OTHERS};
-use porthole::teach::drill::kubectl::Kubectl;
-use porthole::teach::drill::make::{make, shared_drill};
-use porthole::teach::drill::player::Player;
-use porthole::teach::drill::sheet::Sheet;
 use porthole_diagnose::rules::RULES;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 use porthole_share::outgoing::Outgoing;
 use porthole_share::outgoing::contents::Scope;
+use porthole_teach::drill::Drill;
+use porthole_teach::drill::answer::Answer;
+use porthole_teach::drill::exercise::{Exercise, Judgement, OTHERS};
+use porthole_teach::drill::kubectl::Kubectl;
+use porthole_teach::drill::make::{make, shared_drill};
+use porthole_teach::drill::player::Player;
+use porthole_teach::drill::sheet::Sheet;
 
 use crate::support::fixture::Cases;
 use crate::support::parallel;

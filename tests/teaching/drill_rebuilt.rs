@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::fs::{File, read_to_string};
 
 use flate2::read::GzDecoder;
-use porthole::teach::drill::Drill;
-use porthole::teach::drill::answer::Outcome;
-use porthole::teach::drill::kubectl::Kubectl;
-use porthole::teach::gallery::story;
+use porthole_teach::drill::Drill;
+use porthole_teach::drill::answer::Outcome;
+use porthole_teach::drill::kubectl::Kubectl;
+use porthole_teach::gallery::story;
 use regex_lite::Regex;
 
 use crate::support;

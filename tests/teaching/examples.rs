@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use porthole::teach::examples::{EXAMPLES, Example};
+use porthole_teach::examples::{EXAMPLES, Example};
 
 /// Words from the cluster on which the lesson was recorded. Users must not see them.
 const VENDOR_WORDS: [&str; 9] = ["sangfor", "xos", "platos", "po1", "paas", "novalocal", "10.107.", "hnbk692u", "92530656e308a8"];

@@ -3,11 +3,11 @@
 use std::fs;
 use std::path::Path;
 
-use porthole::teach::drill::Drill;
-use porthole::teach::drill::exercise::{Exercise, Judgement};
-use porthole::teach::gallery::{Story, lesson, stories};
 use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_session::report::Report;
+use porthole_teach::drill::Drill;
+use porthole_teach::drill::exercise::{Exercise, Judgement};
+use porthole_teach::gallery::{Story, lesson, stories};
 
 use crate::support::{self, prose};
 

@@ -4,8 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use porthole::export::handbook;
-use porthole::teach::lesson::short_class::short_class;
-use porthole::teach::lesson::{Question, Step, every_question, questions, steps};
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_explain::panel::explain;
 use porthole_explain::reference::entry::entry;
@@ -13,6 +11,8 @@ use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_model::part::PartId;
 use porthole_session::Session;
 use porthole_session::report::Report;
+use porthole_teach::lesson::short_class::short_class;
+use porthole_teach::lesson::{Question, Step, every_question, questions, steps};
 use serde_json::Value;
 
 use super::spoilers::check_no_answer_is_named;

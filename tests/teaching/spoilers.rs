@@ -1,10 +1,10 @@
 //! Nothing gives an answer away: no earlier step, no other question, and no drill accepts a symptom as the cause.
 
-use porthole::teach::drill::Drill;
-use porthole::teach::drill::exercise::{Exercise, Judgement};
-use porthole::teach::lesson::{Question, questions, steps};
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_model::part::PartId;
+use porthole_teach::drill::Drill;
+use porthole_teach::drill::exercise::{Exercise, Judgement};
+use porthole_teach::lesson::{Question, questions, steps};
 
 use super::lesson::right;
 use crate::support::read;

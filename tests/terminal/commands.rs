@@ -150,7 +150,7 @@ fn a_shared_comparison_opens_as_a_comparison() {
 #[test]
 fn two_outputs_are_compared() {
     let diff = |more: &[&str], before: &str, after: &str| run(&[&["diff"], more, &[before, after]].concat());
-    let (before, after) = ("src/teach/examples/lesson", "src/teach/examples/lesson-mended");
+    let (before, after) = ("crates/teach/src/examples/lesson", "crates/teach/src/examples/lesson-mended");
     let forward = diff(&[], before, after);
     assert_eq!(forward.status.code(), Some(0), "{}", String::from_utf8_lossy(&forward.stderr));
     assert!(

@@ -89,7 +89,7 @@ fn blocks_report_their_format() {
 
 #[test]
 fn exit_codes_reflect_the_findings() {
-    let healthy = ["src/teach/examples/healthy".to_owned()];
+    let healthy = ["crates/teach/src/examples/healthy".to_owned()];
     for (more, paths, code) in [
         (&["--format", "json"][..], &seed()[..], 0),
         (&["--fail-on", "critical"], &seed(), 3),
@@ -261,20 +261,20 @@ fn one_incident_fits_one_screen() {
 
 #[test]
 fn the_lesson_as_text() {
-    insta::assert_snapshot!("lesson-en", out(&diagnose(&[], &["src/teach/examples/lesson".to_owned()])));
+    insta::assert_snapshot!("lesson-en", out(&diagnose(&[], &["crates/teach/src/examples/lesson".to_owned()])));
 }
 
 #[test]
 fn the_lesson_as_markdown() {
     insta::assert_snapshot!(
         "lesson-zh-markdown",
-        out(&diagnose(&["--lang", "zh", "--format", "markdown"], &["src/teach/examples/lesson".to_owned()]))
+        out(&diagnose(&["--lang", "zh", "--format", "markdown"], &["crates/teach/src/examples/lesson".to_owned()]))
     );
 }
 
 #[test]
 fn the_healthy_cluster_as_text() {
-    let printed = out(&diagnose(&["--lang", "zh"], &["src/teach/examples/healthy".to_owned()]));
+    let printed = out(&diagnose(&["--lang", "zh"], &["crates/teach/src/examples/healthy".to_owned()]));
     let rules = porthole_diagnose::rules::RULES.len().to_string();
     insta::assert_snapshot!("healthy-zh", printed.replace(&format!("已用 {rules} 条"), "已用 N 条"));
 }

@@ -6,12 +6,12 @@ use std::path::Path;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use porthole::teach::drill::Drill;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
 use porthole_read::ingest::link_format::saved_page::PAGE_SLOT;
 use porthole_read::ingest::link_format::wrapped::file_of_link;
 use porthole_share::incoming::find_shared;
+use porthole_teach::drill::Drill;
 use serde_json::Value;
 
 use crate::support::program::{err, fed, out, root, run, scratch};

@@ -1,4 +1,4 @@
-//! Converts the texts of the lesson's questions and steps in `src/teach/lesson/`.
+//! Converts the texts of the lesson's questions and steps in `crates/teach/src/lesson/`.
 
 use serde::Deserialize;
 

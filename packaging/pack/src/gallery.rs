@@ -1,4 +1,4 @@
-//! Joins the practice clusters into one text, which compresses well because they are similar. `src/teach/gallery.rs` splits it again.
+//! Joins the practice clusters into one text, which compresses well because they are similar. `crates/teach/src/gallery.rs` splits it again.
 
 use std::path::Path;
 use std::{fs, io};

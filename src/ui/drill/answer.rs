@@ -1,12 +1,12 @@
 //! The panel beside a drill's terminal: hints, answer choices and the solution.
 
 use porthole_base::i18n::Phrase;
+use porthole_teach::drill::exercise::{Judgement, Solution};
+use porthole_teach::drill::sheet::Sheet;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::teach::drill::exercise::{Judgement, Solution};
-use crate::teach::drill::sheet::Sheet;
 use crate::ui::context::App;
 use crate::ui::drill::effects::{diagnose, of};
 use crate::ui::drill::gallery::{ending, open_next};

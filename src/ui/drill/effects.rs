@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use js_sys::Object;
+use porthole_teach::drill::Drill;
+use porthole_teach::drill::exercise::Reply;
+use porthole_teach::drill::sheet::Opened;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
 
-use crate::teach::drill::Drill;
-use crate::teach::drill::exercise::Reply;
-use crate::teach::drill::sheet::Opened;
 use crate::ui::context::App;
 use crate::ui::drill::state::{DrillMsg, Drilling, PASTED};
 use crate::ui::drill::strings;

@@ -6,12 +6,12 @@ use std::rc::Rc;
 
 use flate2::read::GzDecoder;
 use porthole_base::i18n::Phrase;
+use porthole_teach::drill::Drill;
+use porthole_teach::drill::exercise::Briefing;
+use porthole_teach::gallery::{Story, Topic, lesson, stories};
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
-use crate::teach::drill::Drill;
-use crate::teach::drill::exercise::Briefing;
-use crate::teach::gallery::{Story, Topic, lesson, stories};
 use crate::ui::context::App;
 use crate::ui::drill::effects::play;
 use crate::ui::drill::gallery_strings;

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use gloo_timers::callback::Timeout;
 use porthole_base::i18n::Text;
 use porthole_share::{COMFORTABLE, MOST};
+use porthole_teach::drill::sheet::Made;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::drill::answer::solution;
 use crate::ui::drill::effects::{of, play_payload};

@@ -1,9 +1,9 @@
 //! After the cause, a recorded drill asks for the repair. The right one adds what was recorded afterwards to the fault.
 
 use porthole_base::text;
+use porthole_teach::drill::exercise::Briefing;
 use yew::prelude::*;
 
-use crate::teach::drill::exercise::Briefing;
 use crate::ui::context::App;
 use crate::ui::drill::gallery::{all_stories, is_story};
 use crate::ui::icons::{Glyph, icon};

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
+use porthole_teach::drill::exercise::{Judgement, Reply};
+use porthole_teach::drill::sheet::{Opened, Sheet};
 
-use crate::teach::drill::exercise::{Judgement, Reply};
-use crate::teach::drill::sheet::{Opened, Sheet};
 use crate::ui::state::AppState;
 
 /// Maximum number of pasted lines that are treated as commands.

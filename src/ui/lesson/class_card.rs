@@ -5,9 +5,9 @@ use porthole_explain::explanation::Explanation;
 use porthole_explain::purpose::purpose;
 use porthole_layout::scene::Health;
 use porthole_model::part::PartId;
+use porthole_teach::lesson::Step;
 use yew::prelude::*;
 
-use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::diagram::still::Selection;
 use crate::ui::inspector::purpose::own_article;

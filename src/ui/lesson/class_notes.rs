@@ -3,9 +3,9 @@
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use porthole_base::i18n::Phrase;
+use porthole_teach::lesson::Step;
 use yew::prelude::*;
 
-use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::lesson::bilingual::say;
 use crate::ui::lesson::class_state::{Class, ClassMsg, Switch};

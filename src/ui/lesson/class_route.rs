@@ -1,6 +1,7 @@
 //! The class in the address, as options of the view: `class=open;cluster=example;length=full;skip=etcd,flags;add=kubelet;step=service,1`.
 
-use crate::teach::examples::{EXAMPLES, Example};
+use porthole_teach::examples::{EXAMPLES, Example};
+
 use crate::ui::input::Origin;
 use crate::ui::lesson::plan::Plan;
 use crate::ui::route::{decode, encode};

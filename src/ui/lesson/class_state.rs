@@ -4,8 +4,8 @@ pub mod board;
 
 use porthole_layout::scene::Scene;
 use porthole_model::part::PartId;
+use porthole_teach::lesson::Step;
 
-use crate::teach::lesson::Step;
 use crate::ui::state::AppState;
 
 /// The id of the step about the control plane and the workers.
@@ -230,10 +230,10 @@ impl AppState {
 pub(super) mod tests {
     use porthole_layout::diagram::DiagramRequest;
     use porthole_session::Session;
+    use porthole_teach::examples::EXAMPLES;
+    use porthole_teach::lesson::steps;
 
     use super::*;
-    use crate::teach::examples::EXAMPLES;
-    use crate::teach::lesson::steps;
     use crate::ui::diagram::sheet::Sheet;
 
     pub(in crate::ui::lesson) fn course() -> Vec<Step> {

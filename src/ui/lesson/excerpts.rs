@@ -12,10 +12,9 @@ use porthole_model::node::Node;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 use porthole_session::report::{BlockReport, Report};
+use porthole_teach::drill::kubectl::cells::{of_node, of_pod};
+use porthole_teach::lesson::Question;
 use serde::{Deserialize, Serialize};
-
-use crate::teach::drill::kubectl::cells::{of_node, of_pod};
-use crate::teach::lesson::Question;
 
 /// A table with up to this many lines is shown whole, because a question may be about what it lacks.
 const MAX_WHOLE_LINES: u32 = 60;
@@ -191,9 +190,9 @@ fn places<'a>(sightings: &[Span], cells: &[(&'a str, Option<Span>)]) -> Vec<(&'a
 #[cfg(test)]
 mod tests {
     use porthole_session::Session;
+    use porthole_teach::lesson::every_question;
 
     use super::*;
-    use crate::teach::lesson::every_question;
 
     /// The excerpts of one kind of question, with one space between cells.
     fn shown(text: &str, kind: &str) -> Vec<String> {

@@ -6,8 +6,8 @@ use porthole_base::phrase;
 use porthole_layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use porthole_model::part::PartId;
 use porthole_model::products::product;
+use porthole_teach::lesson::Question;
 
-use crate::teach::lesson::Question;
 use crate::ui::lesson::question_set::QuestionSet;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
@@ -196,9 +196,9 @@ pub fn without_states(scene: &Scene) -> Rc<Scene> {
 #[cfg(test)]
 mod tests {
     use porthole_base::i18n::Phrase;
+    use porthole_teach::lesson::{Chapter, Choice, Level};
 
     use super::*;
-    use crate::teach::lesson::{Chapter, Choice, Level};
 
     fn question(choices: usize) -> Question {
         let choice = |at: usize| Choice {

@@ -1,8 +1,8 @@
 //! The outline of a class, from which steps are opened or left out, and the choice between the short and the full class.
 
+use porthole_teach::lesson::Step;
 use yew::prelude::*;
 
-use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::lesson::class_state::{Class, ClassMsg};
 use crate::ui::lesson::class_strings;

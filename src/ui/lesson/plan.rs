@@ -2,8 +2,8 @@
 //!
 //! Steps are named by their ids, because their positions differ between clusters and releases.
 
-use crate::teach::lesson::Step;
-use crate::teach::lesson::short_class::short_class;
+use porthole_teach::lesson::Step;
+use porthole_teach::lesson::short_class::short_class;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {

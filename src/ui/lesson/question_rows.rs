@@ -1,8 +1,8 @@
 //! Shows the excerpts of a question.
 
+use porthole_teach::lesson::Question;
 use yew::prelude::*;
 
-use crate::teach::lesson::Question;
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::lesson::asked_columns::asked_columns;

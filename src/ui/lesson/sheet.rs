@@ -1,9 +1,9 @@
 //! The printed lesson: a worksheet with the kubectl output, an answer key with evidence, or the trainer's notes.
 
 use porthole_base::visible::reveal_for_page;
+use porthole_teach::lesson::{Question, Step};
 use yew::prelude::*;
 
-use crate::teach::lesson::{Question, Step};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::lesson::homework::{LETTERS, Paper};

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
+use porthole_teach::lesson::{Choice, Question};
 use yew::prelude::*;
 
-use crate::teach::lesson::{Choice, Question};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::lesson::class_start::begin;

@@ -9,13 +9,13 @@ use porthole_layout::request::LayoutRequest;
 use porthole_read::ingest::link_format::wrapped::file_of_link;
 use porthole_redact::aliases::HideOptions;
 use porthole_share::outgoing::contents::{MAX_INCIDENTS, Scope};
+use porthole_teach::drill::sheet::Made;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 use crate::export::file_name::file_name;
 use crate::export::picture::poster::Poster;
-use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::share::export_strings as strings;

@@ -1,10 +1,10 @@
 //! Keeps the URL and the state in sync, so that a link reopens the same view and Back closes the inspector or leaves a level.
 
 use gloo_events::EventListener;
+use porthole_teach::drill::parcel::is_drill;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-use crate::teach::drill::parcel::is_drill;
 use crate::ui::context::App;
 use crate::ui::route::Route;
 use crate::ui::start::shared::open_link;

@@ -8,11 +8,11 @@ use porthole_share::cover::Cover;
 use porthole_share::incoming::find_shared;
 use porthole_share::message::FoundLink;
 use porthole_share::notes::Notes;
+use porthole_teach::drill::parcel::is_drill;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
 use crate::export::shared_comparison::second_side;
-use crate::teach::drill::parcel::is_drill;
 use crate::ui::context::App;
 use crate::ui::drill::effects::play_payload;
 use crate::ui::input::{Input, Origin};

@@ -2,8 +2,8 @@
 
 use porthole_layout::request::Grouping;
 use porthole_share::MOST;
+use porthole_teach::drill::parcel::is_drill;
 
-use crate::teach::drill::parcel::is_drill;
 use crate::ui::route::Route;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;

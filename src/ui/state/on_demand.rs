@@ -12,9 +12,9 @@ use porthole_layout::request::{LayoutRequest, Picture};
 use porthole_layout::table::{Rows, RowsRequest};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_teach::drill::sheet::Made;
+use porthole_teach::lesson::{Question, Step};
 
-use crate::teach::drill::sheet::Made;
-use crate::teach::lesson::{Question, Step};
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::lesson::homework::without_states;

@@ -2,9 +2,9 @@
 
 use porthole_read::ingest::origin::Origin;
 use porthole_redact::masks::Masks;
+use porthole_teach::drill::player::Player;
+use porthole_teach::lesson::journeys::journey;
 
-use crate::teach::drill::player::Player;
-use crate::teach::lesson::journeys::journey;
 use crate::ui::worker::protocol::{Request, Response, decode, encode};
 use crate::ui::worker::state::{WorkerState, sample};
 

@@ -9,9 +9,9 @@ use porthole_share::cover::CoverDraft;
 use porthole_share::names::{aliases, aliases_in_order};
 use porthole_share::outgoing::Outgoing;
 use porthole_share::outgoing::contents::Scope;
+use porthole_teach::lesson::questions;
 
 use crate::export::shared_comparison::{shared_sides, with_second_side};
-use crate::teach::lesson::questions;
 use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::sharing::Sharing;
 use crate::ui::worker::state::WorkerState;

@@ -17,12 +17,12 @@ use porthole_layout::table::{Rows, RowsRequest};
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::Correction;
 use porthole_redact::hit::Tally;
+use porthole_teach::drill::exercise::Reply;
+use porthole_teach::drill::sheet::{Made, Opened};
+use porthole_teach::lesson::{Question, Step};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::teach::drill::exercise::Reply;
-use crate::teach::drill::sheet::{Made, Opened};
-use crate::teach::lesson::{Question, Step};
 use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::worker::further_input::{Examined, Screen};
 use crate::ui::worker::report_summary::ReportSummary;

@@ -20,6 +20,8 @@ use porthole_share::outgoing::Outgoing;
 use porthole_share::outgoing::contents::{Contents, Scope};
 use porthole_share::quotes::Quote;
 use porthole_share::review::review_text;
+use porthole_teach::drill::make::shared_drill;
+use porthole_teach::drill::sheet::Made;
 use serde::{Deserialize, Serialize};
 
 use crate::export::compose::assistant::{Source, assistant_text, size_with_paste};
@@ -28,8 +30,6 @@ use crate::export::markdown::markdown;
 use crate::export::picture::steps::markdown_map;
 use crate::export::shared_comparison::{changes, second_side};
 use crate::export::summary::summary_text;
-use crate::teach::drill::make::shared_drill;
-use crate::teach::drill::sheet::Made;
 use crate::ui::worker::prepared::Prepared;
 use crate::ui::worker::protocol::Response;
 use crate::ui::worker::state::WorkerState;

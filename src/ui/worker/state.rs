@@ -27,9 +27,9 @@ use porthole_session::Session;
 use porthole_session::report::Report;
 use porthole_share::cover::CoverDraft;
 use porthole_share::outgoing::contents::Contents;
+use porthole_teach::lesson::{Question, Step, questions, steps};
 
 use crate::export::json::json;
-use crate::teach::lesson::{Question, Step, questions, steps};
 use crate::ui::lesson::excerpts::{Excerpt, excerpts};
 use crate::ui::logs::reader::{Page, PageRequest, Reader};
 use crate::ui::route::parse_part;

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use porthole::teach::drill::Drill;
 use porthole::ui::worker::protocol::Response;
 use porthole::ui::worker::sharing::{DrillOrder, Sharing, SharingRequest, TextForm};
 use porthole::ui::worker::state::WorkerState;
@@ -12,6 +11,7 @@ use porthole_layout::request::{LayoutRequest, Picture};
 use porthole_read::ingest::link_format::Payload;
 use porthole_share::outgoing::contents::Scope;
 use porthole_share::quotes::Quote;
+use porthole_teach::drill::Drill;
 
 use super::*;
 use crate::support::share::{form, review, worker};

@@ -4,16 +4,16 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, IsTerminal};
 use std::path::PathBuf;
 
-use porthole::teach::drill::Drill;
-use porthole::teach::drill::exercise::Exercise;
-use porthole::teach::drill::make::{self, make};
-use porthole::teach::drill::parcel::is_drill;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::{phrase, text};
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 use porthole_share::outgoing::contents::Scope;
 use porthole_share::review::review_text;
+use porthole_teach::drill::Drill;
+use porthole_teach::drill::exercise::Exercise;
+use porthole_teach::drill::make::{self, make};
+use porthole_teach::drill::parcel::is_drill;
 
 use super::open::{payload, shared_payload};
 use super::{Command, Operands, Table};

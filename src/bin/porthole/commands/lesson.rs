@@ -1,10 +1,10 @@
 //! `porthole lesson`: the guided lesson and the worksheet.
 
 use porthole::export::lesson;
-use porthole::teach::lesson::{questions, steps};
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
 use porthole_share::outgoing::contents::Contents;
+use porthole_teach::lesson::{questions, steps};
 
 use super::{Command, PATH_AS_FOR_DIAGNOSE, PATHS};
 use crate::NOT_KUBECTL;

@@ -4,7 +4,6 @@ use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
 use porthole::export::shared_comparison::second_side;
-use porthole::teach::drill::parcel::is_drill;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::dismissal::Dismissal;
@@ -17,6 +16,7 @@ use porthole_share::cover::Cover;
 use porthole_share::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
 use porthole_share::message::find_link;
 use porthole_share::notes::Notes;
+use porthole_teach::drill::parcel::is_drill;
 
 use super::diagnose::DIAGNOSE;
 use super::diff::print_comparison;

@@ -5,10 +5,10 @@ use porthole_explain::whatif::Course;
 use porthole_layout::diagram::chips::{NODE_HEADING, PAD};
 use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_model::part::{PartId, Section};
+use porthole_teach::lesson::Step;
 
 use crate::export::picture::fates::Fates;
 use crate::export::picture::simulated::simulated;
-use crate::teach::lesson::Step;
 use crate::ui::lesson::class_state::{Class, HALVES};
 use crate::ui::lesson::homework::without_states;
 
@@ -192,10 +192,10 @@ fn is_among(part: &Part, ids: &[PartId]) -> bool {
 mod tests {
     use porthole_layout::diagram::{DiagramRequest, draw};
     use porthole_session::Session;
+    use porthole_teach::examples::EXAMPLES;
+    use porthole_teach::lesson::steps;
 
     use super::*;
-    use crate::teach::examples::EXAMPLES;
-    use crate::teach::lesson::steps;
     use crate::ui::lesson::class_state::tests::course;
 
     /// The board of a step of the lesson's cluster, before or after its answers.

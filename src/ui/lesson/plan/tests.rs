@@ -1,7 +1,8 @@
 //! Steers a class through the page's `update`, as the trainer does.
 
-use crate::teach::lesson::Step;
-use crate::teach::lesson::short_class::short_class;
+use porthole_teach::lesson::Step;
+use porthole_teach::lesson::short_class::short_class;
+
 use crate::ui::lesson::class_state::tests::course;
 use crate::ui::lesson::class_state::{ClassMsg, Switch};
 use crate::ui::route::Route;

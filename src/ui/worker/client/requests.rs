@@ -14,11 +14,11 @@ use porthole_layout::table::{Rows, RowsRequest};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_redact::hit::Tally;
+use porthole_teach::drill::exercise::Reply;
+use porthole_teach::drill::sheet::{Made, Opened};
+use porthole_teach::lesson::{Question, Step};
 use wasm_bindgen::JsValue;
 
-use crate::teach::drill::exercise::Reply;
-use crate::teach::drill::sheet::{Made, Opened};
-use crate::teach::lesson::{Question, Step};
 use crate::ui::lesson::excerpts::Excerpt;
 use crate::ui::logs::reader::{Page, PageRequest};
 use crate::ui::route::part_word;
