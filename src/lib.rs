@@ -46,21 +46,10 @@
 // The modules follow the pipeline. Their descriptions are plain comments: with a doc comment here, rustdoc would resolve the links in a
 // module's own documentation from the crate root.
 
-#[doc(hidden)]
-pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
-
 #[cfg(feature = "web")]
 #[doc(hidden)]
 pub mod ui; // the page and its worker
 
-#[doc(inline)]
-pub use crate::export::compose::compose;
-#[doc(inline)]
-pub use crate::export::json::json;
-#[doc(inline)]
-pub use crate::export::line::{Line, Quote};
-#[doc(inline)]
-pub use crate::export::markdown::markdown;
 #[doc(inline)]
 pub use porthole_base::i18n::{Lang, Phrase};
 #[doc(inline)]
@@ -77,6 +66,14 @@ pub use porthole_diagnose::result::headline::Headline;
 pub use porthole_diagnose::result::incident::{Effect, Incident};
 #[doc(inline)]
 pub use porthole_diagnose::result::verdict::Verdict;
+#[doc(inline)]
+pub use porthole_export::compose::compose;
+#[doc(inline)]
+pub use porthole_export::json::json;
+#[doc(inline)]
+pub use porthole_export::line::{Line, Quote};
+#[doc(inline)]
+pub use porthole_export::markdown::markdown;
 #[doc(inline)]
 pub use porthole_model::object_ref::ObjectRef;
 #[doc(inline)]

@@ -32,12 +32,12 @@ mod viewport;
 mod tests;
 
 use porthole_base::i18n::Lang;
+use porthole_export::svg::decimal::tenths;
 use porthole_layout::geometry::Size;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::export::svg::decimal::tenths;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::diagram::view::View;

@@ -3,9 +3,6 @@
 use std::fs;
 use std::path::Path;
 
-use porthole::export::compared::compose_comparison;
-use porthole::export::line::Line;
-use porthole::export::text::text;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::protocol::{decode, encode};
 use porthole::ui::worker::report_summary::ReportSummary;
@@ -16,6 +13,9 @@ use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Evidence;
 use porthole_explain::compare::compare;
 use porthole_explain::compare::comparison::{Comparison, KnownBy, ObjectChange, Trend};
+use porthole_export::compared::compose_comparison;
+use porthole_export::line::Line;
+use porthole_export::text::text;
 use porthole_layout::scene::Scene;
 use porthole_session::Session;
 use porthole_session::report::Report;

@@ -5,11 +5,11 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use porthole::export::compose::summary::summary;
-use porthole::export::document::Block;
-use porthole::export::line::Line;
 use porthole_base::i18n::Lang;
 use porthole_catalogue::anchor;
+use porthole_export::compose::summary::summary;
+use porthole_export::document::Block;
+use porthole_export::line::Line;
 use porthole_session::Session;
 
 use crate::support::catalogue::areas;

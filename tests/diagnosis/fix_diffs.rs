@@ -2,13 +2,13 @@
 
 use std::path::PathBuf;
 
-use porthole::export::compose::compose;
-use porthole::export::json::json;
-use porthole::export::line::Line;
-use porthole::export::markdown::markdown;
-use porthole::export::text::text;
 use porthole_base::i18n::Lang;
 use porthole_base::span::Span;
+use porthole_export::compose::compose;
+use porthole_export::json::json;
+use porthole_export::line::Line;
+use porthole_export::markdown::markdown;
+use porthole_export::text::text;
 use porthole_session::Session;
 use porthole_session::report::Report;
 use serde_json::json as value;

@@ -1,10 +1,5 @@
 //! Following the suggested commands: their output either settles the incident or widens the search.
 
-use porthole::export::compose::compose;
-use porthole::export::compose::summary::summary;
-use porthole::export::document::Block;
-use porthole::export::json::json;
-use porthole::export::line::Line;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
@@ -12,6 +7,11 @@ use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Confidence;
 use porthole_diagnose::views::glance::next_steps;
+use porthole_export::compose::compose;
+use porthole_export::compose::summary::summary;
+use porthole_export::document::Block;
+use porthole_export::json::json;
+use porthole_export::line::Line;
 use porthole_session::report::outputs::Outputs;
 
 use crate::support::session;

@@ -1,8 +1,8 @@
 //! The picture shows the fault itself: the failing setting, the refused nodes and the failing call.
 
-use porthole::export::captions::caption_text;
 use porthole_base::i18n::Lang;
 use porthole_explain::panel::explain;
+use porthole_export::captions::caption_text;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::{Caption, Part, Scene};
 use porthole_model::part::PartId;

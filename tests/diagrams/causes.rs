@@ -1,7 +1,7 @@
 //! The large words on the card of a cause repeat its title, and equal faults are drawn alike.
 
-use porthole::export::captions::caption_text;
 use porthole_base::i18n::Lang;
+use porthole_export::captions::caption_text;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_session::report::Report;

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use porthole::export::picture::poster::Poster;
 use porthole_base::i18n::Lang;
+use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole_model::part::PartId;

@@ -1,10 +1,10 @@
 //! What the application map shows, and how it is laid out. `map_rules.rs` has the rules that hold for every input.
 
 use porthole::Lang;
-use porthole::export::captions::caption_text;
-use porthole::export::picture::poster::Poster;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_explain::panel::explain;
+use porthole_export::captions::caption_text;
+use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::geometry::Point;
 use porthole_layout::scene::face::Symbol;

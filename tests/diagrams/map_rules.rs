@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use porthole::export::picture::chain::{Step, places};
-use porthole::export::picture::fates::Fates;
-use porthole::export::picture::simulated::simulated;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_explain::whatif::failure::{Failure, What};
 use porthole_explain::whatif::{Fate, course};
+use porthole_export::picture::chain::{Step, places};
+use porthole_export::picture::fates::Fates;
+use porthole_export::picture::simulated::simulated;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::face::{Format, Symbol};
 use porthole_layout::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};

@@ -1,7 +1,7 @@
 //! The cluster level: when a paste opens on it, and where each role is.
 
-use porthole::export::picture::poster::Poster;
 use porthole_base::i18n::Lang;
+use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::connections::draw as draw_connections;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::geometry::Rect;

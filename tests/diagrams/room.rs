@@ -1,7 +1,7 @@
 //! A diagram has equal cards on a grid from the top, in frames that hold only their own parts.
 
-use porthole::export::captions::caption_text;
 use porthole_base::i18n::Lang;
+use porthole_export::captions::caption_text;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::face::{Format, Symbol};
 use porthole_layout::scene::{Caption, Part, Scene, Shape};

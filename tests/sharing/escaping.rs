@@ -1,11 +1,11 @@
 //! Names and messages in a paste must not become Markdown or shell syntax.
 
-use porthole::export::compose::compose;
-use porthole::export::line::Line;
-use porthole::export::markdown::markdown;
 use porthole_base::i18n::Lang;
 use porthole_base::visible::{hides, reveal_hidden};
 use porthole_explain::panel::explain;
+use porthole_export::compose::compose;
+use porthole_export::line::Line;
+use porthole_export::markdown::markdown;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_session::Session;

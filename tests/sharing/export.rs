@@ -1,10 +1,5 @@
 //! Exports of hand-built reports: hostile names stay plain text, and unknown values are null.
 
-use porthole::export::compose::compose;
-use porthole::export::json::json;
-use porthole::export::line::Line;
-use porthole::export::markdown::markdown;
-use porthole::export::text::text;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
@@ -13,6 +8,11 @@ use porthole_diagnose::result::diagnosis::{Diagnosis, Gap};
 use porthole_diagnose::result::dismissal::{Dismissal, Dismissed};
 use porthole_diagnose::result::finding::{Confidence, Finding, Place, Proof, Severity, Step};
 use porthole_diagnose::result::incident::{Effect, Incident};
+use porthole_export::compose::compose;
+use porthole_export::json::json;
+use porthole_export::line::Line;
+use porthole_export::markdown::markdown;
+use porthole_export::text::text;
 use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::object_ref::ObjectRef;

@@ -2,11 +2,11 @@
 
 mod well_formed;
 
-use porthole::export::captions::caption_text;
-use porthole::export::drawio::drawio;
-use porthole::export::mermaid::mermaid;
-use porthole::export::xml::xml;
 use porthole_base::i18n::Lang;
+use porthole_export::captions::caption_text;
+use porthole_export::drawio::drawio;
+use porthole_export::mermaid::mermaid;
+use porthole_export::xml::xml;
 use porthole_layout::geometry::{Point, Rect, Size};
 use porthole_layout::layout;
 use porthole_layout::request::LayoutRequest;

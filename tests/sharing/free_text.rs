@@ -1,7 +1,7 @@
 //! Secrets without a name or a known format stay out of links, unless something shown depends on their line.
 
-use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
 use porthole_base::i18n::Lang;
+use porthole_export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
 use porthole_share::outgoing::contents::Scope;
 use porthole_share::review::review_text;
 

@@ -1,12 +1,12 @@
 //! The link for one incident gives the sender's answer, and fits into a chat message.
 
-use porthole::export::captions::caption_text;
-use porthole::export::compose::summary::summary;
-use porthole::export::line::Line;
-use porthole::export::markdown::markdown;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_explain::panel::explain;
+use porthole_export::captions::caption_text;
+use porthole_export::compose::summary::summary;
+use porthole_export::line::Line;
+use porthole_export::markdown::markdown;
 use porthole_layout::layout;
 use porthole_layout::request::LayoutRequest;
 use porthole_model::part::PartId;

@@ -2,12 +2,6 @@
 
 use std::path::Path;
 
-use porthole::export::captions::caption_text;
-use porthole::export::compose::compose;
-use porthole::export::drawio::drawio;
-use porthole::export::line::Line;
-use porthole::export::mermaid::mermaid;
-use porthole::export::text::text;
 use porthole::ui::route::part_word;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::protocol::Response;
@@ -17,6 +11,12 @@ use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_export::captions::caption_text;
+use porthole_export::compose::compose;
+use porthole_export::drawio::drawio;
+use porthole_export::line::Line;
+use porthole_export::mermaid::mermaid;
+use porthole_export::text::text;
 use porthole_layout::layout;
 use porthole_layout::request::{LayoutRequest, Picture};
 use porthole_layout::table::RowsRequest;

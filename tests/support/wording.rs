@@ -1,7 +1,7 @@
 //! Wording errors that only appear once the values are filled in.
 
-use porthole::export::document::Block;
 use porthole_base::strings::is_generated;
+use porthole_export::document::Block;
 
 const PLACEHOLDERS: [&str; 4] = ["NODE", "POD", "CONTAINER", "NAMESPACE"];
 const COUNTED: &str = "pods nodes lines times restarts replicas containers members claims volumes workloads events objects outputs \

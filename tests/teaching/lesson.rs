@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use porthole::export::handbook;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_explain::panel::explain;
 use porthole_explain::reference::entry::entry;
+use porthole_export::handbook;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_model::part::PartId;
 use porthole_session::Session;

@@ -1,9 +1,9 @@
 //! Searching for objects by their fields, and for explanations by Kubernetes terms.
 
-use porthole::export::document::Block;
-use porthole::export::handbook::explain;
 use porthole_base::i18n::Lang;
 use porthole_explain::find::find;
+use porthole_export::document::Block;
+use porthole_export::handbook::explain;
 use porthole_session::Session;
 
 const TEXT: &str = "$ kubectl get nodes\n\

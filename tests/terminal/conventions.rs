@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use porthole::export::wrap::columns;
+use porthole_export::wrap::columns;
 
 use crate::support::program::{err, fed, out, porthole, run, scratch, seed};
 

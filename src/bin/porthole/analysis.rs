@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use porthole::export::clean::printable;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
+use porthole_export::clean::printable;
 use porthole_read::ingest::link_format::saved_page::is_page;
 use porthole_read::ingest::link_format::wrapped::is_parcel;
 use porthole_redact::masks::Masks;

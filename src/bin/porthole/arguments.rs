@@ -6,9 +6,9 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use lexopt::Arg;
-use porthole::export::clean::printable;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_export::clean::printable;
 
 use crate::commands::{self, COMMANDS, Command, about, collect, diagnose, explain, open};
 use crate::flags::{COMMON, Flag, LANG, VERSION, Value};

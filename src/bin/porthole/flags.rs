@@ -4,11 +4,11 @@ use std::ffi::OsStr;
 use std::time::Duration;
 
 use anstream::ColorChoice;
-use porthole::export::compose::assistant::MIN_ASSISTANT_SIZE;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Severity;
+use porthole_export::compose::assistant::MIN_ASSISTANT_SIZE;
 use porthole_layout::request::Picture;
 use porthole_model::quantity::milli;
 use porthole_redact::aliases::HideOptions;

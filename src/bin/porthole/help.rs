@@ -1,8 +1,8 @@
 //! The help, as a document that is laid out here for a terminal and in `manual.rs` for `man`.
 
-use porthole::export::wrap::{columns, wrap};
 use porthole_base::i18n::{Lang, Text};
 use porthole_base::text;
+use porthole_export::wrap::{columns, wrap};
 
 use crate::commands::{COMMANDS, Command, Operands};
 use crate::flags::{COMMON, Flag, VERSION, Value};

@@ -3,14 +3,14 @@
 use std::io::{self, Write};
 
 use anstream::{AutoStream, ColorChoice};
-use porthole::export::document::Block;
-use porthole::export::json_text::json_text;
-use porthole::export::markdown::markdown;
-use porthole::export::text::{Piece, Tone, screen_text, text};
-use porthole::export::wrap::{columns, wrap};
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_base::visible::reveal_for_page;
+use porthole_export::document::Block;
+use porthole_export::json_text::json_text;
+use porthole_export::markdown::markdown;
+use porthole_export::text::{Piece, Tone, screen_text, text};
+use porthole_export::wrap::{columns, wrap};
 
 use crate::environment::screen_width;
 use crate::options::{Format, Options};

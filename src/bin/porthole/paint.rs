@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
-use porthole::export::text::{Piece, Tone};
 use porthole_diagnose::result::finding::Severity;
+use porthole_export::text::{Piece, Tone};
 
 /// Joins pieces into one text with ANSI codes.
 pub fn paint(pieces: &[Piece]) -> String {

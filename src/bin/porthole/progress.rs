@@ -7,9 +7,9 @@ use std::io::{self, IsTerminal, Write};
 use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 
-use porthole::export::wrap::{columns, fold};
 use porthole_base::i18n::{Lang, Phrase, thousands};
 use porthole_base::phrase;
+use porthole_export::wrap::{columns, fold};
 use porthole_session::Session;
 
 use crate::environment::error_width;

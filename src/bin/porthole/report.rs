@@ -2,23 +2,23 @@
 
 use std::borrow::Cow;
 
-use porthole::export::clean::printable;
-use porthole::export::compose::assistant::{Source, assistant_text, size_with_paste};
-use porthole::export::compose::compose;
-use porthole::export::compose::headlines::{closing_line, headlines};
-use porthole::export::compose::summary::summary;
-use porthole::export::document::Block;
-use porthole::export::json::json;
-use porthole::export::markdown::markdown;
-use porthole::export::picture::steps::markdown_map;
-use porthole::export::text::{Piece, Tone};
-use porthole::export::words;
-use porthole::export::words::dismissed_count;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_catalogue::entries::entry;
 use porthole_diagnose::result::finding::Severity;
 use porthole_diagnose::rules::RULES;
+use porthole_export::clean::printable;
+use porthole_export::compose::assistant::{Source, assistant_text, size_with_paste};
+use porthole_export::compose::compose;
+use porthole_export::compose::headlines::{closing_line, headlines};
+use porthole_export::compose::summary::summary;
+use porthole_export::document::Block;
+use porthole_export::json::json;
+use porthole_export::markdown::markdown;
+use porthole_export::picture::steps::markdown_map;
+use porthole_export::text::{Piece, Tone};
+use porthole_export::words;
+use porthole_export::words::dismissed_count;
 use porthole_session::Session;
 use porthole_session::report::excerpt::{cut_lines, is_incident_excerpt};
 use porthole_session::report::{Report, stop_notices};

@@ -1,8 +1,8 @@
 //! Makes what the terminal program shares, and prints the list that its sender reviews.
 
-use porthole::export::clean::printable;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
+use porthole_export::clean::printable;
 use porthole_read::ingest::link_format::Payload;
 use porthole_session::Session;
 use porthole_session::report::Report;

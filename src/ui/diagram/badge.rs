@@ -1,13 +1,13 @@
 //! Paints the badge of a comparison or a what-if on the edge of a part.
 
 use porthole_base::i18n::Lang;
+use porthole_export::picture::mark::Mark;
+use porthole_export::svg::shapes::{rect, text_at};
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::ems;
 use porthole_layout::scene::{Part, Shape};
 use yew::{Html, html};
 
-use crate::export::picture::mark::Mark;
-use crate::export::svg::shapes::{rect, text_at};
 use crate::ui::diagram::nodes::nodes;
 use crate::ui::widgets::severity::trend_class;
 

@@ -1,8 +1,8 @@
 //! The camera: converts between scene units and pixels, and implements pan and zoom.
 
+use porthole_export::svg::decimal::hundredths;
 use porthole_layout::geometry::{Point, Rect, Size};
 
-use crate::export::svg::decimal::hundredths;
 use crate::ui::route::Look;
 
 const MAX_SCALE: f32 = 3.0;

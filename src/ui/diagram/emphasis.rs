@@ -3,12 +3,11 @@
 use std::rc::Rc;
 
 use porthole_base::order::Set;
+use porthole_export::picture::chain::Step;
+use porthole_export::picture::changes::Marks;
 use porthole_layout::scene::{Edge, Health, Scene};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
-
-use crate::export::picture::chain::Step;
-use crate::export::picture::changes::Marks;
 
 /// What to highlight. Everything else is dimmed, unless there is nothing to highlight.
 #[derive(Clone, Debug, Default)]

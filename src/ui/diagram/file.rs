@@ -1,10 +1,10 @@
 //! A scene as a standalone SVG document, and as elements for a printed page.
 
 use porthole_base::i18n::Lang;
+use porthole_export::svg::{document, elements};
 use porthole_layout::scene::Scene;
 use yew::Html;
 
-use crate::export::svg::{document, elements};
 use crate::ui::diagram::nodes::nodes;
 
 /// The SVG document. `view` is its `viewBox` (empty for the whole scene), and `style` is the CSS to embed.

@@ -4,11 +4,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use porthole_base::kind::Kind;
+use porthole_export::picture::locate::{Located, locate};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::export::picture::locate::{Located, locate};
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::entrance::first_camera;
 use crate::ui::diagram::focus::element;

@@ -4,10 +4,10 @@
 //! follows when the gesture pauses.
 
 use gloo_timers::callback::Timeout;
+use porthole_export::svg::decimal::tenths;
 use web_sys::{DomRect, Element};
 use yew::prelude::*;
 
-use crate::export::svg::decimal::tenths;
 use crate::ui::diagram::camera::Camera;
 
 /// A gesture counts as paused after this long without movement.

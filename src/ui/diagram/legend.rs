@@ -2,11 +2,11 @@
 
 use porthole_base::i18n::{Lang, Text};
 use porthole_base::text;
+use porthole_export::picture::symbols::{notation, symbols};
+use porthole_export::svg::tree::Svg;
 use porthole_layout::scene::Scene;
 use yew::prelude::*;
 
-use crate::export::picture::symbols::{notation, symbols};
-use crate::export::svg::tree::Svg;
 use crate::ui::diagram::nodes::nodes;
 use crate::ui::diagram::sheet::Sheet;
 

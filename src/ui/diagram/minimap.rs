@@ -2,15 +2,15 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::text;
+use porthole_export::svg::decimal::tenths;
+use porthole_export::svg::parts::health_class;
+use porthole_export::svg::shapes::n;
 use porthole_layout::geometry::{Point, Rect, Size};
 use porthole_layout::scene::{Health, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::export::svg::decimal::tenths;
-use crate::export::svg::parts::health_class;
-use crate::export::svg::shapes::n;
 use crate::ui::diagram::camera::{Camera, clamp};
 
 const MAX_FAULTS: usize = 150;

@@ -4,12 +4,11 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::text;
+use porthole_export::svg::labels::label;
 use porthole_layout::scene::{Health, Scene, Shape};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-
-use crate::export::svg::labels::label;
 
 /// The table view lists the rest.
 const MAX_ROWS: usize = 200;

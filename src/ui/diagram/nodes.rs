@@ -1,9 +1,8 @@
 //! Turns painted SVG into Yew's nodes.
 
+use porthole_export::svg::tree::Svg;
 use yew::Html;
 use yew::virtual_dom::{VList, VTag, VText};
-
-use crate::export::svg::tree::Svg;
 
 pub(crate) fn nodes(svg: Svg) -> Html {
     match svg {

@@ -1,10 +1,10 @@
 //! The button on the selected card that opens the level below it.
 
 use porthole_base::i18n::Lang;
+use porthole_export::svg::decimal::tenths;
 use porthole_layout::geometry::Rect;
 use yew::prelude::*;
 
-use crate::export::svg::decimal::tenths;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::shell::strings::OPEN;
 

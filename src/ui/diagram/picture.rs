@@ -2,19 +2,19 @@
 
 use porthole_base::i18n::Lang;
 use porthole_explain::purpose::purpose;
+use porthole_export::picture::locate::Located;
+use porthole_export::svg::edge::edge_in;
+use porthole_export::svg::labels::label;
+use porthole_export::svg::parts::is_ground;
+use porthole_export::svg::parts::{content, part_classes};
+use porthole_export::svg::shapes::{grown, rect};
+use porthole_export::svg::tree::Svg;
 use porthole_layout::diagram::arrivals::is_arrival;
 use porthole_layout::diagram::connections;
 use porthole_layout::geometry::Rect;
 use porthole_layout::scene::{Edge, Format, Part, Shape};
 use yew::prelude::*;
 
-use crate::export::picture::locate::Located;
-use crate::export::svg::edge::edge_in;
-use crate::export::svg::labels::label;
-use crate::export::svg::parts::is_ground;
-use crate::export::svg::parts::{content, part_classes};
-use crate::export::svg::shapes::{grown, rect};
-use crate::export::svg::tree::Svg;
 use crate::ui::diagram::badge;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::nodes::nodes;

@@ -4,13 +4,13 @@ use std::cell::RefCell;
 
 use porthole_base::i18n::Lang;
 use porthole_base::strings::truncate;
+use porthole_export::captions::caption_text;
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::ems;
 use porthole_layout::scene::{Part, Scene, Shape};
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
-use crate::export::captions::caption_text;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::raster::{Bitmap, Color, Dimmed, Palette, paint};

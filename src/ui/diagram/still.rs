@@ -2,17 +2,17 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::text;
+use porthole_export::picture::changes::Marks;
+use porthole_export::svg::decimal::tenths;
+use porthole_export::svg::edge::edge_in;
+use porthole_export::svg::labels::label;
+use porthole_export::svg::parts::{content, is_ground, part_classes};
+use porthole_export::svg::shapes::hatch;
+use porthole_export::svg::tree::Svg;
 use porthole_layout::scene::{Edge, Part, Scene};
 use porthole_model::part::PartId;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent, classes, html};
 
-use crate::export::picture::changes::Marks;
-use crate::export::svg::decimal::tenths;
-use crate::export::svg::edge::edge_in;
-use crate::export::svg::labels::label;
-use crate::export::svg::parts::{content, is_ground, part_classes};
-use crate::export::svg::shapes::hatch;
-use crate::export::svg::tree::Svg;
 use crate::ui::diagram::badge;
 use crate::ui::diagram::nodes::nodes;
 

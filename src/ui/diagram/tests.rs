@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
+use porthole_export::captions::{caption_text, quorum};
+use porthole_export::svg::labels::label;
 use porthole_layout::edge_purpose::EdgePurpose;
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::{caption_ems, ems, quorum_ems, wrap};
@@ -13,8 +15,6 @@ use porthole_layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shap
 use porthole_model::moment::MomentKind;
 use porthole_model::part::{PartId, Section};
 
-use crate::export::captions::{caption_text, quorum};
-use crate::export::svg::labels::label;
 use crate::ui::diagram::steer::{self, Direction};
 
 fn samples() -> Vec<Caption> {

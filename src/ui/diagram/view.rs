@@ -2,18 +2,18 @@
 
 use gloo_timers::callback::Timeout;
 use porthole_base::text;
+use porthole_export::edge_purposes::line_at;
+use porthole_export::picture::chain::places;
+use porthole_export::picture::locate::{Located, locate};
+use porthole_export::svg::decimal::tenths;
+use porthole_export::svg::labels::label;
+use porthole_export::svg::parts::is_ground;
+use porthole_export::svg::shapes::hatch;
 use porthole_layout::geometry::Point;
 use porthole_model::part::PartId;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-use crate::export::edge_purposes::line_at;
-use crate::export::picture::chain::places;
-use crate::export::picture::locate::{Located, locate};
-use crate::export::svg::decimal::tenths;
-use crate::export::svg::labels::label;
-use crate::export::svg::parts::is_ground;
-use crate::export::svg::shapes::hatch;
 use crate::ui::diagram::ViewProps;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};

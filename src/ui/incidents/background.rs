@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::result::diagnosis::Resolved;
+use porthole_export::words;
 use porthole_session::report::SourceReport;
 use yew::prelude::*;
 
-use crate::export::words;
 use crate::ui::context::App;
 use crate::ui::incidents::{answer_strings, strings as incidents};
 use crate::ui::sources::source_card::source_row;

@@ -1,11 +1,11 @@
 //! The card of the cause, below the headline of a window in which the diagram is further down.
 
+use porthole_export::picture::changes::Marks;
 use porthole_layout::canvas::Canvas;
 use porthole_layout::geometry::{Point, Size};
 use porthole_layout::scene::{Scene, Shape};
 use yew::prelude::*;
 
-use crate::export::picture::changes::Marks;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still;
 use crate::ui::widgets::scroll::page_scrolls;

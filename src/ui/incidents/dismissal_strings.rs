@@ -11,7 +11,7 @@ pub const MEANS: Text = text!(
     "它会连同原因列在下方，随时可以恢复；其他提示将不再受它影响。"
 );
 pub const CANCEL: Text = text!("Cancel", "取消");
-pub use crate::export::words::DISMISSED;
+pub use porthole_export::words::DISMISSED;
 /// Replaces the title of a dismissed finding that the input no longer produces.
 pub const GONE: Text = text!("no longer found", "现已不再出现");
 pub const RESTORE: Text = text!("Restore", "恢复");

@@ -3,10 +3,10 @@
 use porthole_base::i18n::Text;
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_export::words;
 use porthole_session::report::SourceReport;
 use yew::prelude::*;
 
-use crate::export::words;
 use crate::ui::context::App;
 use crate::ui::incidents::background::{history, reasoning, unread_files};
 use crate::ui::incidents::card::reasons;

@@ -4,12 +4,12 @@ use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::result::finding::Step;
+use porthole_export::next_step::NextStep;
+use porthole_export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT, REPEAT_COMMAND};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::export::next_step::NextStep;
-use crate::export::words::{ALREADY_CHECKED, CHECK_REPAIR, EXHAUSTED, IS_FAILING, NEXT, REPEAT_COMMAND};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::reply::reply;

@@ -4,11 +4,11 @@ use porthole_base::phrase;
 use porthole_diagnose::recovery::{PastIncident, State};
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::{Evidence, Finding};
+use porthole_export::next_step::NextStep;
+use porthole_export::past_incident::{Section, sections};
+use porthole_export::words::EARLIER;
 use yew::prelude::*;
 
-use crate::export::next_step::NextStep;
-use crate::export::past_incident::{Section, sections};
-use crate::export::words::EARLIER;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings::duration;

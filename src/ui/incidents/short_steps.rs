@@ -5,10 +5,10 @@ use porthole_base::order::SharedSort;
 use porthole_base::text;
 use porthole_diagnose::result::finding::Confidence;
 use porthole_diagnose::result::incident::{Effect, Incident};
+use porthole_export::short::{ShortAnswer, is_inferred};
+use porthole_export::words::confidence;
 use yew::prelude::*;
 
-use crate::export::short::{ShortAnswer, is_inferred};
-use crate::export::words::confidence;
 use crate::ui::context::App;
 use crate::ui::incidents::impact::{Rows, impact_list, impact_rows};
 use crate::ui::incidents::strings as incidents;

@@ -3,9 +3,8 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::finding::{Confidence, Severity};
-
-use crate::export::words;
-pub use crate::export::words::{
+use porthole_export::words;
+pub use porthole_export::words::{
     ALTERNATIVES, AT_RISK as RISK, CHANGES, FIX, HIT, NEXT, NOT_JUDGED as GAPS, NOTES, POSTURE, POSTURE_WHY, STILL_WORKS as WORKS,
 };
 
@@ -16,7 +15,7 @@ pub const COLUMN: Text = text!("Findings", "诊断结果");
 pub const HISTORY: Text = text!("Past errors", "历史报错");
 pub const HISTORY_WHY: Text = text!("These errors are not part of a current fault.", "这些报错不属于当前故障。");
 pub const DETAILS: Text = text!("Explanation and all evidence", "解释与全部依据");
-pub const FURTHER: Text = crate::export::words::MORE_COMMANDS;
+pub const FURTHER: Text = porthole_export::words::MORE_COMMANDS;
 pub const EVIDENCE: Text = text!("Evidence", "依据");
 pub const CAUSE: Text = text!("Cause", "根因");
 pub const PASTE_IT: Text = text!("Paste the output", "粘贴输出");

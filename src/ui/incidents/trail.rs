@@ -4,10 +4,10 @@ use porthole_base::i18n::Text;
 use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::recovery::follow_up::{Answer, Round};
 use porthole_diagnose::recovery::outcome::Outcome;
+use porthole_export::words::ALREADY_CHECKED;
 use porthole_session::report::excerpt::typed_command;
 use yew::prelude::*;
 
-use crate::export::words::ALREADY_CHECKED;
 use crate::ui::context::App;
 use crate::ui::incidents::receipt::what_changed;
 use crate::ui::incidents::{answer_strings, headline_strings};

@@ -5,12 +5,12 @@ use porthole_base::{phrase, text};
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
+use porthole_export::answer::{Answer, Subject};
+use porthole_export::short::confidence_label;
+use porthole_export::wrap::columns;
 use porthole_session::report::excerpt::is_excerpt;
 use yew::prelude::*;
 
-use crate::export::answer::{Answer, Subject};
-use crate::export::short::confidence_label;
-use crate::export::wrap::columns;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::{ANSWER, incident_heading};

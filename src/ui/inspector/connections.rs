@@ -1,12 +1,12 @@
 //! The connections of the selected part in words, for users who cannot see or point at its lines.
 
 use porthole_base::phrase;
+use porthole_export::edge_purposes::line;
 use porthole_layout::diagram::connections::{self, Connection};
 use porthole_layout::scene::Edge;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::export::edge_purposes::line;
 use crate::ui::context::App;
 use crate::ui::inspector::strings as details;
 use crate::ui::state::msg::Msg;

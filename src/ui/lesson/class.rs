@@ -4,12 +4,12 @@ use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::result::finding;
 use porthole_diagnose::result::finding::Place;
 use porthole_explain::reference::entry::entry;
+use porthole_export::picture::changes::Marks;
 use porthole_layout::scene::Part;
 use porthole_teach::lesson::Step;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::export::picture::changes::Marks;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still_with;
 use crate::ui::icons::{Glyph, icon};

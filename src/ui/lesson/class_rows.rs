@@ -1,10 +1,10 @@
 //! Rows of pasted `kubectl get` output as a table in large type, without the columns of `-o wide`.
 
 use porthole_base::visible::reveal_for_page;
+use porthole_export::telling::highlights;
 use porthole_teach::lesson::{Rows, Step};
 use yew::prelude::*;
 
-use crate::export::telling::highlights;
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::lesson::class_strings;

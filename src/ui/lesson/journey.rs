@@ -4,14 +4,14 @@ use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
 use porthole_explain::journey::{Actor, Hop, Journey, Subject};
 use porthole_explain::whatif::failure::{Failure, What, question};
+use porthole_export::picture::changes::Marks;
+use porthole_export::svg::parts::content;
 use porthole_layout::diagram::journey::{draw, part_of};
 use porthole_layout::scene::Part;
 use porthole_model::part::PartId;
 use porthole_teach::lesson::Step;
 use yew::prelude::*;
 
-use crate::export::picture::changes::Marks;
-use crate::export::svg::parts::content;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still_with;
 use crate::ui::lesson::class_card::selection;

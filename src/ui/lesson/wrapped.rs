@@ -2,17 +2,16 @@
 //! caption, so a caption that does not fit continues on a second line.
 
 use porthole_base::i18n::Lang;
+use porthole_export::captions::caption_text;
+use porthole_export::svg::chip::{INDENT, fit, fit_name, fitting};
+use porthole_export::svg::parts;
+use porthole_export::svg::shapes::text;
+use porthole_export::svg::tree::{Svg, svg};
 use porthole_layout::diagram::chips::{HIGH, SMALL, heading_rect};
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::{BOLD, ems};
 use porthole_layout::scene::{Caption, Drawn, Part, Scene, Shape};
 use porthole_model::part::PartId;
-
-use crate::export::captions::caption_text;
-use crate::export::svg::chip::{INDENT, fit, fit_name, fitting};
-use crate::export::svg::parts;
-use crate::export::svg::shapes::text;
-use crate::export::svg::tree::{Svg, svg};
 
 /// The distance between two baselines.
 const PITCH: f32 = 13.0;

@@ -7,12 +7,12 @@ use porthole_base::order::SharedSort;
 use porthole_base::visible::reveal_for_page;
 use porthole_explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
 use porthole_explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
+use porthole_export::captions::caption_text;
+use porthole_export::edge_purposes::node_of;
 use porthole_layout::scene::{Part, Shape};
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
-use crate::export::captions::caption_text;
-use crate::export::edge_purposes::node_of;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::REFERENCE_HEADING;

@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_export::compose::assistant::MIN_ASSISTANT_SIZE;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::export::compose::assistant::MIN_ASSISTANT_SIZE;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::share::strings as share;

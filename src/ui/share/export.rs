@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use js_sys::Promise;
 use porthole_base::i18n::{Phrase, Text};
+use porthole_export::file_name::file_name;
+use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::{DiagramRequest, diagram_request};
 use porthole_layout::request::LayoutRequest;
 use porthole_read::ingest::link_format::wrapped::file_of_link;
@@ -14,8 +16,6 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-use crate::export::file_name::file_name;
-use crate::export::picture::poster::Poster;
 use crate::ui::context::App;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::share::export_strings as strings;

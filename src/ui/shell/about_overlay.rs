@@ -1,8 +1,8 @@
 //! The About dialog: version, licence and third-party notices.
 
+use porthole_export::about;
 use yew::prelude::*;
 
-use crate::export::about;
 use crate::ui::context::App;
 use crate::ui::shell::licences::{Line, PAGE, lines};
 use crate::ui::widgets::modal::modal;

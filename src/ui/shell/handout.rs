@@ -1,11 +1,11 @@
 //! The printed result: the diagram, every incident with its evidence, and the notes. It is rendered only while printing.
 
 use porthole_diagnose::result::incident::Incident;
+use porthole_export::picture::chain::places;
+use porthole_export::words;
 use porthole_layout::geometry::Point;
 use yew::prelude::*;
 
-use crate::export::picture::chain::places;
-use crate::export::words;
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::diagram::camera::Camera;

@@ -1,9 +1,9 @@
 //! The top bar, one line at every width: the inputs on the left and the menus on the right.
 
 use porthole_base::i18n::Lang;
+use porthole_export::about;
 use yew::prelude::*;
 
-use crate::export::about;
 use crate::ui::compare::strings as compared;
 use crate::ui::context::App;
 use crate::ui::drill::strings as drill;

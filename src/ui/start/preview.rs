@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use porthole_base::i18n::Phrase;
+use porthole_export::picture::changes::Marks;
 use porthole_layout::diagram::DiagramRequest;
 use porthole_layout::scene::Scene;
 use porthole_teach::examples::PREVIEW;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::export::picture::changes::Marks;
 use crate::ui::context::App;
 use crate::ui::diagram::still::still;
 use crate::ui::input::Origin;

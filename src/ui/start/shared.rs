@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use porthole_export::shared_comparison::second_side;
 use porthole_read::ingest::link_format::Payload;
 use porthole_share::contents::NAME;
 use porthole_share::cover::Cover;
@@ -12,7 +13,6 @@ use porthole_teach::drill::parcel::is_drill;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
-use crate::export::shared_comparison::second_side;
 use crate::ui::context::App;
 use crate::ui::drill::effects::play_payload;
 use crate::ui::input::{Input, Origin};

@@ -1,9 +1,9 @@
 //! The screen for input without any kubectl output: what was detected, and what to run instead.
 
+use porthole_export::words::{BEGIN_WITH_PODS, IS_FAILING, LIST_PODS};
 use porthole_session::report::is_complaint;
 use yew::prelude::*;
 
-use crate::export::words::{BEGIN_WITH_PODS, IS_FAILING, LIST_PODS};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::Origin;

@@ -2,10 +2,10 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_export::about;
 use porthole_teach::examples::{EXAMPLES, Example, PREVIEW};
 use yew::prelude::*;
 
-use crate::export::about;
 use crate::ui::context::App;
 use crate::ui::drill::gallery::gallery_offer;
 use crate::ui::icons::{Glyph, icon};

@@ -10,15 +10,15 @@ use porthole_base::span::Span;
 use porthole_diagnose::result::finding::Finding;
 use porthole_diagnose::result::incident::{Effect, Incident};
 use porthole_diagnose::views::chain_steps::effect_groups;
+use porthole_export::picture::chain::Step;
+use porthole_export::picture::chain::closest;
+use porthole_export::picture::changes::Marks;
+use porthole_export::picture::locate::locate;
+use porthole_export::picture::steps;
 use porthole_layout::scene::{Part, Scene};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::export::picture::chain::Step;
-use crate::export::picture::chain::closest;
-use crate::export::picture::changes::Marks;
-use crate::export::picture::locate::locate;
-use crate::export::picture::steps;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::worker::report_summary::ReportSummary;
 

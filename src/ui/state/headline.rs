@@ -5,9 +5,9 @@ use porthole_diagnose::result::finding::{Severity, Step};
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::namespace_filter::none_in;
+use porthole_export::next_step::{Case, NextStep};
 use porthole_session::report::outputs::Outputs;
 
-use crate::export::next_step::{Case, NextStep};
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;
 
@@ -85,9 +85,9 @@ impl AppState {
     }
 
     /// The short form of the open incident.
-    pub(crate) fn short_answer(&self) -> Option<crate::export::short::ShortAnswer<'_>> {
+    pub(crate) fn short_answer(&self) -> Option<porthole_export::short::ShortAnswer<'_>> {
         let (diagnosis, (_, incident)) = (&self.analysis.as_ref()?.brief.diagnosis, self.shown_incident()?);
-        crate::export::short::ShortAnswer::new(diagnosis, incident, self.next_step())
+        porthole_export::short::ShortAnswer::new(diagnosis, incident, self.next_step())
     }
 
     fn with_case<'a, T>(&'a self, answer: impl FnOnce(&Case<'a, '_>) -> T) -> Option<T> {

@@ -38,7 +38,7 @@ impl AppState {
 
     /// For each step of an incident, its number in the diagram, if it has a card there. Without that diagram, all steps are numbered.
     pub(crate) fn step_numbers(&self, incident: usize) -> Vec<Option<usize>> {
-        use crate::export::picture::chain::{number, places};
+        use porthole_export::picture::chain::{number, places};
         let steps = self.analysis.as_ref().map(|analysis| analysis.chain(incident)).unwrap_or_default();
         let is_drawn = self.picture().is_some() && self.emphasis().steps == steps;
         match self.scene().filter(|_| is_drawn).map(|scene| places(&scene, &steps)) {

@@ -4,13 +4,13 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::visible::reveal_for_page;
+use porthole_export::svg::labels;
 use porthole_layout::scene::Health;
 use porthole_layout::table::{Column, Row, Rows};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::export::svg::labels;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::notice_strings;

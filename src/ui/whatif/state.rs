@@ -6,10 +6,10 @@ use std::rc::Rc;
 use porthole_base::kind::Kind;
 use porthole_explain::whatif::failure::Failure;
 use porthole_explain::whatif::{Course, Fate, Moment};
+use porthole_export::picture::changes::Marks;
+use porthole_export::picture::fates::Fates;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::export::picture::changes::Marks;
-use crate::export::picture::fates::Fates;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 

@@ -3,12 +3,12 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_explain::whatif::failure::{Failure, What};
 use porthole_explain::whatif::{Course, Moment, clock};
+use porthole_export::whatif::enough;
 use porthole_model::part::PartId;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::export::whatif::enough;
 use crate::ui::context::App;
 use crate::ui::ids::WHATIF_NOW;
 use crate::ui::lesson::journey::journey_buttons;

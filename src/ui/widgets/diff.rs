@@ -5,10 +5,10 @@ use std::rc::Rc;
 use porthole_base::span::Span;
 use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::result::finding::Finding;
+use porthole_export::diff::{Hunk, hunks};
+use porthole_export::line::Line;
 use yew::prelude::*;
 
-use crate::export::diff::{Hunk, hunks};
-use crate::export::line::Line;
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::icons::{Glyph, icon};

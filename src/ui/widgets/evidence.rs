@@ -8,12 +8,12 @@ use porthole_base::strings::cells_of;
 use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::render::quote::shorten_quote;
 use porthole_diagnose::result::finding::Evidence;
+use porthole_export::proof::is_table_header;
+use porthole_export::proof::proofs;
+use porthole_export::short::ShortAnswer;
+use porthole_export::telling::{highlights, pieces};
 use yew::prelude::*;
 
-use crate::export::proof::is_table_header;
-use crate::export::proof::proofs;
-use crate::export::short::ShortAnswer;
-use crate::export::telling::{highlights, pieces};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::incidents::strings as incidents;

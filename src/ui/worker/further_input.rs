@@ -3,6 +3,7 @@
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::result::finding::Step;
 use porthole_diagnose::views::search::Search;
+use porthole_export::next_step::{Case, NextStep};
 use porthole_read::ingest::origin::Origin;
 use porthole_read::ingest::prompt::prompted;
 use porthole_session::Session;
@@ -10,7 +11,6 @@ use porthole_session::report::Report;
 use porthole_session::report::outputs::Outputs;
 use serde::{Deserialize, Serialize};
 
-use crate::export::next_step::{Case, NextStep};
 use crate::ui::worker::output_form::BareOutput;
 
 /// A larger input is added without a look, because it would be read twice.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use porthole_export::shared_comparison::{shared_sides, with_second_side};
 use porthole_read::ingest::link_format::Payload;
 use porthole_redact::aliases::Aliases;
 use porthole_session::report::Report;
@@ -11,7 +12,6 @@ use porthole_share::outgoing::Outgoing;
 use porthole_share::outgoing::contents::Scope;
 use porthole_teach::lesson::questions;
 
-use crate::export::shared_comparison::{shared_sides, with_second_side};
 use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::sharing::Sharing;
 use crate::ui::worker::state::WorkerState;

@@ -14,6 +14,7 @@ use porthole_explain::incident::{self as fault, Group};
 use porthole_explain::panel::explain;
 use porthole_explain::whatif::failure::Failure;
 use porthole_explain::whatif::{self, Course};
+use porthole_export::json::json;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::request::LayoutRequest;
 use porthole_layout::scene::Scene;
@@ -29,7 +30,6 @@ use porthole_share::cover::CoverDraft;
 use porthole_share::outgoing::contents::Contents;
 use porthole_teach::lesson::{Question, Step, questions, steps};
 
-use crate::export::json::json;
 use crate::ui::lesson::excerpts::{Excerpt, excerpts};
 use crate::ui::logs::reader::{Page, PageRequest, Reader};
 use crate::ui::route::parse_part;

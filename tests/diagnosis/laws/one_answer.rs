@@ -1,13 +1,13 @@
 //! One answer: every output has the same state and headline, and no decision depends on the wording.
 
-use porthole::export::compose::assistant::{MIN_ASSISTANT_SIZE, Source, assistant_text};
-use porthole::export::compose::headlines::headlines;
-use porthole::export::compose::summary::summary;
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole::{compose, json, markdown};
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::placeholders::with_placeholders;
+use porthole_export::compose::assistant::{MIN_ASSISTANT_SIZE, Source, assistant_text};
+use porthole_export::compose::headlines::headlines;
+use porthole_export::compose::summary::summary;
 use porthole_redact::aliases::HideOptions;
 use serde_json::Value;
 

@@ -1,7 +1,7 @@
 //! Unknown programs: an error that no entry knows is still quoted, beside the workload that fails with it and its last change.
 
-use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
 use porthole_base::i18n::Lang;
+use porthole_export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text};
 use porthole_share::outgoing::contents::Scope;
 
 use super::outages::{pod, table};

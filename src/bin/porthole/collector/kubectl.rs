@@ -9,9 +9,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Duration;
 
-use porthole::export::clean::printable;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_export::clean::printable;
 use porthole_redact as redact;
 use porthole_session::collect::chain::kept_output;
 use porthole_session::collect::logs::is_absent;

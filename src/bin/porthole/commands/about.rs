@@ -1,9 +1,9 @@
 //! `porthole help`, `porthole version` and `porthole licenses`.
 
-use porthole::export::about;
-use porthole::export::wrap::wrap;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
+use porthole_export::about;
+use porthole_export::wrap::wrap;
 
 use super::{COMMANDS, Command, Operands, named};
 use crate::help;
@@ -43,7 +43,7 @@ pub const SCHEMA: Command = Command {
     flags: &[],
     tables: &[],
     examples: &["porthole schema > report.schema.json"],
-    run: |_| print(porthole::export::json::REPORT_SCHEMA).map(|()| 0),
+    run: |_| print(porthole_export::json::REPORT_SCHEMA).map(|()| 0),
 };
 
 pub const LICENSES: Command = Command {

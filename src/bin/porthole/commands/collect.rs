@@ -1,8 +1,8 @@
 //! `porthole collect`, which is also what `kubectl porthole` runs.
 
-use porthole::export::clean::printable;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_export::clean::printable;
 
 use super::{Command, EXIT_CODES, EXIT_FOUND, Operands, Table};
 use crate::analysis::empty_session;

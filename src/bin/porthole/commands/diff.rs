@@ -2,12 +2,6 @@
 
 use std::ffi::OsStr;
 
-use porthole::export::clean::printable;
-use porthole::export::compared::compose_comparison;
-use porthole::export::json::compared::compared_json;
-use porthole::export::line::Line;
-use porthole::export::shared_comparison::shared_sides;
-use porthole::export::short_comparison::short_comparison;
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
@@ -15,6 +9,12 @@ use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::finding::Severity;
 use porthole_explain::compare::compare;
 use porthole_explain::compare::comparison::Comparison;
+use porthole_export::clean::printable;
+use porthole_export::compared::compose_comparison;
+use porthole_export::json::compared::compared_json;
+use porthole_export::line::Line;
+use porthole_export::shared_comparison::shared_sides;
+use porthole_export::short_comparison::short_comparison;
 use porthole_session::Session;
 use porthole_session::report::Report;
 use porthole_share::outgoing::contents::Contents;

@@ -1,8 +1,8 @@
 //! `porthole draw`: a diagram as SVG, or for Mermaid or draw.io.
 
-use porthole::export::picture::poster::Poster;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
+use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::for_file;
 use porthole_layout::request::LayoutRequest;
 use porthole_share::outgoing::contents::Contents;

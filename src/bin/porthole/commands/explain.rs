@@ -1,10 +1,10 @@
 //! `porthole explain` and `porthole rules`.
 
-use porthole::export::clean::printable;
-use porthole::export::handbook;
-use porthole::export::json::handbook::{explanation_json, rules_json};
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
+use porthole_export::clean::printable;
+use porthole_export::handbook;
+use porthole_export::json::handbook::{explanation_json, rules_json};
 
 use super::{Command, Operands};
 use crate::flags::{COLOR, FORMAT, JSON};

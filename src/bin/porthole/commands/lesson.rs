@@ -1,8 +1,8 @@
 //! `porthole lesson`: the guided lesson and the worksheet.
 
-use porthole::export::lesson;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
+use porthole_export::lesson;
 use porthole_share::outgoing::contents::Contents;
 use porthole_teach::lesson::{questions, steps};
 

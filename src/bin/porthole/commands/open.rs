@@ -3,10 +3,10 @@
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
 
-use porthole::export::shared_comparison::second_side;
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_export::shared_comparison::second_side;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 use porthole_read::ingest::link_format::wrapped::{file_of_link, is_parcel};

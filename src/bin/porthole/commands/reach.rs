@@ -1,11 +1,11 @@
 //! `porthole reach`: whether one workload can connect to another, hop by hop.
 
-use porthole::export::clean::printable;
-use porthole::export::document::{Block, Quotation};
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_diagnose::reach::{self, Hop, Outcome, Reach};
+use porthole_export::clean::printable;
+use porthole_export::document::{Block, Quotation};
 use porthole_share::outgoing::Outgoing;
 use serde_json::{Value, json};
 

@@ -1,11 +1,11 @@
 //! `porthole whatif`: the single points of failure, or the effects of a given failure.
 
-use porthole::export::whatif;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
 use porthole_explain::whatif::course;
 use porthole_explain::whatif::failure::read;
 use porthole_explain::whatif::ranking::single_points;
+use porthole_export::whatif;
 use porthole_share::outgoing::Outgoing;
 
 use super::{Command, LARGEST_CLUSTER, PATHS, Table};

@@ -1,13 +1,13 @@
 //! The tools of the MCP server. Their descriptions and errors are for a model, and are in English only.
 
-use porthole::export::clean::printable;
-use porthole::export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text, incident_blocks};
-use porthole::export::compose::object::{object_blocks, object_of_line};
-use porthole::export::document::{Block, Quotation};
-use porthole::export::markdown::markdown;
 use porthole_base::kind::Kind;
 use porthole_diagnose::reach::reach;
 use porthole_explain::find::find;
+use porthole_export::clean::printable;
+use porthole_export::compose::assistant::{ASSISTANT_SIZE, Source, assistant_text, incident_blocks};
+use porthole_export::compose::object::{object_blocks, object_of_line};
+use porthole_export::document::{Block, Quotation};
+use porthole_export::markdown::markdown;
 use porthole_model::object_ref::ObjectRef;
 use porthole_session::Session;
 use porthole_session::report::Report;

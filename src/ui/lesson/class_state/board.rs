@@ -2,13 +2,13 @@
 
 use porthole_base::phrase;
 use porthole_explain::whatif::Course;
+use porthole_export::picture::fates::Fates;
+use porthole_export::picture::simulated::simulated;
 use porthole_layout::diagram::chips::{NODE_HEADING, PAD};
 use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
 use porthole_model::part::{PartId, Section};
 use porthole_teach::lesson::Step;
 
-use crate::export::picture::fates::Fates;
-use crate::export::picture::simulated::simulated;
 use crate::ui::lesson::class_state::{Class, HALVES};
 use crate::ui::lesson::homework::without_states;
 

@@ -1,0 +1,19 @@
+//! Paints the title of a row.
+
+use porthole_base::i18n::Lang;
+use porthole_layout::measure::ems;
+use porthole_layout::scene::Part;
+
+use crate::captions::caption_text;
+use crate::svg::shapes::text;
+use crate::svg::tree::{Svg, svg};
+
+pub(crate) fn section(part: &Part, lang: Lang) -> Svg {
+    let (x, y) = (part.rect.x, part.rect.y + 13.0);
+    let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
+    let remark = part.captions.get(1).map(|it| caption_text(it, lang));
+    // Latin titles are set in letter-spaced capitals, which are wider than the measured text.
+    let spread = if title.is_ascii() { 1.4 } else { 1.12 };
+    let after = x + ems(&title) * 12.0 * spread + 12.0;
+    svg![text("dg-heading", x, y, title), remark.map(|remark| text("dg-remark", after, y, remark))]
+}
