@@ -12,7 +12,7 @@ import { dirname, join } from 'node:path';
 const LISTS = [
   { file: 'packaging/licences/page.md', features: 'web', targets: ['wasm32-unknown-unknown'] },
   {
-    file: 'src/bin/porthole/licences.md',
+    file: 'crates/cli/src/licences.md',
     features: 'cli',
     targets: ['x86_64-unknown-linux-musl', 'x86_64-unknown-linux-gnu', 'x86_64-apple-darwin', 'x86_64-pc-windows-msvc'],
   },

@@ -30,7 +30,7 @@ fn is_page(source: &Source) -> bool {
 fn only_the_terminal_program_touches_the_machine() {
     let machine = ["std::fs", "std::env", "std::net", "std::process", "std::thread", "SystemTime", "Instant", "std::io::stdin"];
     let mut violations = Vec::new();
-    for source in sources("src").iter().filter(|it| !it.path.starts_with("src/bin/porthole")) {
+    for source in sources("src").iter().filter(|it| !it.path.starts_with("crates/cli/src")) {
         // The files of a bundle are read on several threads; the report does not depend on their number.
         for name in machine.into_iter().filter(|name| (*name, source.path.as_str()) != ("std::thread", "crates/session/src/workers.rs")) {
             for (at, _) in source.code.match_indices(name) {
@@ -38,7 +38,7 @@ fn only_the_terminal_program_touches_the_machine() {
             }
         }
     }
-    report("files, environment, network and clock are for src/bin/porthole alone", violations);
+    report("files, environment, network and clock are for crates/cli/src alone", violations);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use porthole::ui::shell::licences::{Line, PAGE, lines};
 
-const PROGRAM: &str = include_str!("../../src/bin/porthole/licences.md");
+const PROGRAM: &str = include_str!("../../crates/cli/src/licences.md");
 
 /// The third-party crates that a feature links, as `name version`. Downloads nothing that a build would not.
 fn linked(feature: &str, target: &[&str]) -> BTreeSet<String> {
@@ -23,7 +23,7 @@ fn linked(feature: &str, target: &[&str]) -> BTreeSet<String> {
 fn every_crate_that_is_linked_is_listed() {
     for (file, list, crates) in [
         ("packaging/licences/page.md", PAGE, linked("web", &["--target", "wasm32-unknown-unknown"])),
-        ("src/bin/porthole/licences.md", PROGRAM, linked("cli", &[])),
+        ("crates/cli/src/licences.md", PROGRAM, linked("cli", &[])),
     ] {
         assert!(crates.iter().any(|it| it.starts_with("memchr ")), "`cargo tree` lists dependencies: {crates:?}");
         let names = lines(list).filter_map(|line| if let Line::Crates(names) = line { names.split(": ").next() } else { None });

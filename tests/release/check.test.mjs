@@ -12,7 +12,7 @@ const CASES = [
   ['crates/diagnose/src/rank.rs', UNIT_TEST, 'rust-format native-lints unit-tests diagnosis-tests'],
   ['crates/session/src/lib.rs', '#[cfg(feature = "web")]', 'rust-format library-lints page-lints quick-tests'],
   ['src/ui/app.rs', '', 'rust-format library-lints page-lints quick-tests'],
-  ['src/bin/porthole/mcp.rs', '', 'rust-format library-lints quick-tests program-tests'],
+  ['crates/cli/src/mcp.rs', '', 'rust-format library-lints quick-tests program-tests'],
   ['build.rs', '', 'rust-format native-lints page-lints unit-tests quick-tests'],
   ['tests/diagnosis/rules.rs', '#[test]', 'rust-format native-lints quick-tests'],
   ['tests/rules/crashloop/fires-table.txt', '', 'diagnosis-tests'],

@@ -249,7 +249,7 @@ fn no_hidden_name_is_in_a_shared_form() {
 
 #[test]
 fn every_command_is_searched_or_known_to_share_nothing() {
-    for source in sources("src/bin/porthole/commands") {
+    for source in sources("crates/cli/src/commands") {
         let name = source.path.rsplit('/').next().unwrap().trim_end_matches(".rs");
         assert!(OTHER_COMMANDS.contains(&name) || SHARED_FORMS.iter().any(|form| form.starts_with(name)), "add {name} to SHARED_FORMS");
     }

@@ -1,5 +1,7 @@
 //! Porthole in a terminal: the same core as the page, for files, folders, standard input and live clusters.
-//! Only this program touches files, the environment and exit codes, and only `collector` runs kubectl.
+//!
+//! It must not know the page. Only this crate touches files, the environment and exit codes, and only `collector` runs kubectl. Start reading
+//! at `commands.rs`: each command is one constant, from which the parser, help, completions and manual page are generated.
 
 mod analysis;
 mod arguments;
@@ -36,7 +38,8 @@ const NOT_KUBECTL: u8 = 2;
 /// Exit code: a finding has the severity of `--fail-on` or a higher one, or `reach` found a hop that fails.
 const FOUND: u8 = 3;
 
-fn main() -> ExitCode {
+/// Runs the command of the process's arguments.
+pub fn run() -> ExitCode {
     let (is_plugin, arguments) = environment::arguments();
     let mut options = Options { lang: environment::lang(), is_plugin, ..Options::default() };
     let command = arguments::read(&arguments, &mut options);

@@ -12,7 +12,7 @@ use terminal_size::{Width, terminal_size_of};
 const MIN_WIDTH: usize = 40;
 const MAX_WIDTH: usize = 140;
 
-/// Whether the program was started as `kubectl porthole`, and its arguments. `plugin.rs` passes the option.
+/// Whether the program was started as `kubectl porthole`, and its arguments. `kubectl-porthole` passes the option.
 pub fn arguments() -> (bool, Vec<OsString>) {
     let mut all = env::args_os().peekable();
     let has_plugin_name = all.next().is_some_and(|program| Path::new(&program).file_stem().is_some_and(|it| it == "kubectl-porthole"));

@@ -1,0 +1,5 @@
+//! Starts the terminal program.
+
+fn main() -> std::process::ExitCode {
+    porthole_cli::run()
+}
