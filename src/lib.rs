@@ -43,12 +43,10 @@
 //! # Ok::<(), serde_json::Error>(())
 //! ```
 
-// The modules follow the pipeline. Their descriptions are plain comments: with a doc comment here, rustdoc would resolve the links in a
-// module's own documentation from the crate root.
-
+// Public only for `bin/page.rs` and the tests.
 #[cfg(feature = "web")]
 #[doc(hidden)]
-pub mod ui; // the page and its worker
+pub mod ui;
 
 #[doc(inline)]
 pub use porthole_base::i18n::{Lang, Phrase};

@@ -1,6 +1,5 @@
 //! The catalogue's source files, including samples, parsed by the same code as in the build script.
 
-#[expect(dead_code, reason = "only the library evaluates facts")]
 #[path = "../../crates/catalogue/src/fact.rs"]
 mod fact;
 #[path = "../../crates/catalogue/src/schema.rs"]

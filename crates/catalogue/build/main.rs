@@ -6,7 +6,6 @@ use porthole_codegen::code::Result;
 use porthole_codegen::files::{read_folder, write};
 
 mod compile;
-#[expect(dead_code, reason = "only the library evaluates facts")]
 #[path = "../src/fact.rs"]
 mod fact;
 #[path = "../src/index.rs"]

@@ -44,34 +44,6 @@ pub enum Role {
 }
 
 impl Role {
-    /// The role with that name in the table of products.
-    pub(crate) fn parse(name: &str) -> Option<Self> {
-        Some(match name {
-            "ApiServer" => Self::ApiServer,
-            "Etcd" => Self::Etcd,
-            "ControllerManager" => Self::ControllerManager,
-            "Scheduler" => Self::Scheduler,
-            "CloudControllerManager" => Self::CloudControllerManager,
-            "KubeProxy" => Self::KubeProxy,
-            "Cni" => Self::Cni,
-            "CniController" => Self::CniController,
-            "Dns" => Self::Dns,
-            "Metrics" => Self::Metrics,
-            "Storage" => Self::Storage,
-            "Ingress" => Self::Ingress,
-            "LoadBalancer" => Self::LoadBalancer,
-            "Mesh" => Self::Mesh,
-            "Monitoring" => Self::Monitoring,
-            "Logging" => Self::Logging,
-            "Delivery" => Self::Delivery,
-            "Security" => Self::Security,
-            "Autoscaling" => Self::Autoscaling,
-            "Management" => Self::Management,
-            "AddOn" => Self::AddOn,
-            _ => return None,
-        })
-    }
-
     /// Whether it belongs to the control plane.
     pub fn is_control_plane(self) -> bool {
         self.is_core() || self == Self::CloudControllerManager

@@ -53,12 +53,7 @@ struct KeptText {
 }
 
 impl Kept {
-    /// Keeps the text of a value if it can be parsed again.
-    pub(crate) fn new(value: Value<'_>, places: &dyn Places) -> Option<Rc<Self>> {
-        Self::after(value, places, &mut LastText::default())
-    }
-
-    /// Like [`Self::new`], but shares what it can with the last text.
+    /// Keeps the text of a value if it can be parsed again, and shares what it can with the last text.
     pub(crate) fn after(value: Value<'_>, places: &dyn Places, last: &mut LastText) -> Option<Rc<Self>> {
         places.begin()?;
         let (text, place) = value.as_map_text()?;
@@ -223,7 +218,7 @@ mod tests {
         json::read(POD, 0, 0, FILTER, &mut tree).unwrap();
         let spec = tree.root(POD).unwrap().get("spec").unwrap();
         let places = Straight(Span { line: 7, last: 7, start: 100, ..Span::default() });
-        let kept = Kept::new(spec, &places);
+        let kept = Kept::after(spec, &places, &mut LastText::default());
         for value in spec.get("containers").unwrap().children().chain([spec]) {
             let (now, later) =
                 (Fields::read_or_defer(value, &places, None, make), Fields::read_or_defer(value, &places, kept.as_ref(), make));

@@ -92,11 +92,6 @@ impl<E: Entry> Entries<E> {
         self.0.iter().map(|it| it.pair().1)
     }
 
-    /// Consumes the map and returns its values in key order.
-    pub(crate) fn into_values(self) -> impl Iterator<Item = E::Value> {
-        self.0.into_iter().map(E::into_value)
-    }
-
     /// Mutable values, in key order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut E::Value> {
         self.0.iter_mut().map(E::value_mut)

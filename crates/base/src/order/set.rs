@@ -54,14 +54,6 @@ impl<T: Ord> Set<T> {
         self.0.binary_search_by(|have| have.borrow().cmp(item)).ok()
     }
 
-    /// The stored item that equals `item`.
-    pub(crate) fn get<Q: Ord + ?Sized>(&self, item: &Q) -> Option<&T>
-    where
-        T: Borrow<Q>,
-    {
-        self.0.get(self.place(item)?)
-    }
-
     pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
     where
         T: Borrow<Q>,

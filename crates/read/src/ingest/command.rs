@@ -1,9 +1,7 @@
-//! Finds commands in a text. `base::command_line` parses them.
+//! Finds commands in a text. `porthole_base::command_line` parses them.
 
-use porthole_base::command_line::clients::begins_with_client;
-pub(crate) use porthole_base::command_line::clients::{is_tool, is_wrapper, program};
+use porthole_base::command_line::clients::{begins_with_client, is_tool};
 use porthole_base::command_line::main_command;
-pub(crate) use porthole_base::command_line::options::takes_value;
 use porthole_base::shell;
 use porthole_base::span::Span;
 
