@@ -63,7 +63,7 @@ for copy in porthole kubectl-porthole; do install -m 755 "$program" "$folder/$co
 install -m 644 "$page" "$folder/porthole.html"
 install -m 644 "$root"/{README.md,README.zh-CN.md,LICENSE-APACHE,LICENSE-MIT} "$folder"
 install -m 644 "$root/packaging/licences/page.md" "$folder/licences"
-install -m 644 "$root/src/bin/porthole/licences.md" "$folder/licences/program.md"
+install -m 644 "$root/crates/cli/src/licences.md" "$folder/licences/program.md"
 
 # LC_ALL keeps the builder's language out of the generated files.
 generate() { LC_ALL=C "$folder/porthole$exe" "$@"; }

@@ -11,13 +11,6 @@ fn report(rule: &str, violations: Vec<String>) {
     assert!(violations.is_empty(), "\n{rule}:\n  {}\n", violations.join("\n  "));
 }
 
-/// The layer of a file: its first folder or name below `src/`. `None` for the crate root.
-fn layer(path: &str) -> Option<&str> {
-    let inside = path.strip_prefix("src/")?;
-    let first = inside.split('/').next()?.trim_end_matches(".rs");
-    (first != "lib").then_some(first)
-}
-
 /// The offsets at which `word` occurs as a whole identifier.
 fn words<'a>(code: &'a str, word: &'a str) -> impl Iterator<Item = usize> + 'a {
     let part = |c: char| c.is_alphanumeric() || c == '_';

@@ -5,7 +5,7 @@ use porthole_diagnose::rules::RULES;
 
 use super::{first_word, report, words};
 use crate::support::prose::is_han;
-use crate::support::source::{Source, sources};
+use crate::support::source::{Source, product, sources};
 
 /// The code that must not depend on wording, as path prefixes. `crates/diagnose/src/render` is exempt.
 const LOGIC: [&str; 5] = [
@@ -26,7 +26,7 @@ fn a_rule_imports_no_rule() {
         let rule = inside.is_some();
         // In the folder of a large rule, `super` is that rule.
         let up = "super::".repeat(inside.map_or(1, |path| path.split('/').count()));
-        let ways = ["diagnose::rules::", up.as_str()];
+        let ways = ["crate::rules::", up.as_str()];
         for at in ways.iter().take(if rule { 2 } else { 1 }).flat_map(|way| code.match_indices(way)).map(|(at, _)| at) {
             violations.push(format!("{}:{}: only the list of rules may import a rule", source.path, source.line(at)));
         }
@@ -153,7 +153,7 @@ fn no_rule_contains_a_sentence() {
 /// Editing a sentence must not change a verdict, so only `render` may look into one. Comparing whole phrases is fine.
 #[test]
 fn no_logic_reads_rendered_text() {
-    let all = sources("src");
+    let all = product();
     for prefix in LOGIC {
         assert!(all.iter().any(|file| file.path.starts_with(prefix)), "{prefix} has moved");
     }

@@ -1,7 +1,7 @@
 //! Everything that is shared is made from an `Outgoing`.
 
 use super::words;
-use crate::support::source::sources;
+use crate::support::source::product;
 
 /// The functions that write a shared form from a report.
 const WRITERS: [&str; 6] = ["summary_text", "assistant_text", "markdown_map", "Poster::new", "incident_blocks", "compose"];
@@ -9,7 +9,7 @@ const WRITERS: [&str; 6] = ["summary_text", "assistant_text", "markdown_map", "P
 #[test]
 fn a_shared_form_is_written_only_from_an_outgoing_report() {
     let mut writers = 0;
-    for source in sources("src").iter().filter(|source| !source.path.starts_with("crates/export/src/")) {
+    for source in product().iter().filter(|source| !source.path.starts_with("crates/export/src/")) {
         let code = source.product_code();
         let calls = |name: &&str| words(code, name).any(|at| code[at + name.len()..].starts_with('(') && !code[..at].ends_with("fn "));
         if let Some(name) = WRITERS.into_iter().find(calls) {

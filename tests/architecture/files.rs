@@ -3,13 +3,17 @@
 use std::path::Path;
 
 use super::report;
-use crate::support::source::sources;
+use crate::support::source::{Source, product, sources};
 
 const MAX_LINES: usize = 400;
 
+fn all_sources() -> impl Iterator<Item = Source> {
+    ["crates", "src", "tests"].into_iter().flat_map(sources)
+}
+
 #[test]
 fn every_file_starts_with_a_module_comment() {
-    let all = sources("src").into_iter().chain(sources("tests"));
+    let all = all_sources();
     let violations = all.filter(|it| !it.text.starts_with("//! ")).map(|it| format!("{}:1: begins without `//! `", it.path)).collect();
     report("every module begins with its purpose", violations);
 }
@@ -17,7 +21,7 @@ fn every_file_starts_with_a_module_comment() {
 #[test]
 fn files_are_short() {
     // The records of earlier releases are lists, and are never edited.
-    let all = sources("src").into_iter().chain(sources("tests")).filter(|file| !file.path.starts_with("tests/released/"));
+    let all = all_sources().filter(|file| !file.path.starts_with("tests/released/"));
     let long = all.filter(|file| file.text.lines().count() > MAX_LINES);
     report(&format!("a file has at most {MAX_LINES} lines"), long.map(|file| file.path).collect());
 }
@@ -25,7 +29,7 @@ fn files_are_short() {
 #[test]
 fn no_stub_debug_macro_or_ignored_test_is_left() {
     let mut violations = Vec::new();
-    for source in sources("src").into_iter().chain(sources("tests")) {
+    for source in all_sources() {
         for name in ["todo!", "dbg!", "unimplemented!", "#[ignore"] {
             for (at, _) in source.code.match_indices(name) {
                 violations.push(format!("{}:{}: `{name}`", source.path, source.line(at)));
@@ -37,7 +41,7 @@ fn no_stub_debug_macro_or_ignored_test_is_left() {
 
 #[test]
 fn modules_are_named_after_their_file() {
-    let all = sources("src").into_iter();
+    let all = product().into_iter();
     let violations = all.filter(|it| it.path.ends_with("/mod.rs")).map(|it| format!("{}: write `foo.rs` beside `foo/`", it.path)).collect();
     report("no mod.rs", violations);
 }

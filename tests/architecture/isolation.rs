@@ -3,34 +3,21 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use super::{layer, report, words};
-use crate::support::source::{Source, sources};
+use super::{report, words};
+use crate::support::source::{Source, product};
 
 const WEB_CRATES: [&str; 8] =
     ["yew", "web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "gloo", "gloo_events", "console_error_panic_hook"];
 
-#[test]
-fn only_the_page_uses_web_crates() {
-    let mut violations = Vec::new();
-    for source in sources("src").iter().filter(|it| !is_page(it)) {
-        for name in WEB_CRATES {
-            for at in words(&source.code, name) {
-                violations.push(format!("{}:{}: `{name}` belongs in src/ui and src/bin/page.rs", source.path, source.line(at)));
-            }
-        }
-    }
-    report("the core has no web crate", violations);
-}
-
-fn is_page(source: &Source) -> bool {
-    layer(&source.path) == Some("ui") || source.path.starts_with("src/bin/page")
+fn is_terminal_program(source: &Source) -> bool {
+    source.path.starts_with("crates/cli/") || source.path.starts_with("src/bin/") && source.path != "src/bin/page.rs"
 }
 
 #[test]
 fn only_the_terminal_program_touches_the_machine() {
     let machine = ["std::fs", "std::env", "std::net", "std::process", "std::thread", "SystemTime", "Instant", "std::io::stdin"];
     let mut violations = Vec::new();
-    for source in sources("src").iter().filter(|it| !it.path.starts_with("crates/cli/src")) {
+    for source in product().iter().filter(|it| !is_terminal_program(it)) {
         // The files of a bundle are read on several threads; the report does not depend on their number.
         for name in machine.into_iter().filter(|name| (*name, source.path.as_str()) != ("std::thread", "crates/session/src/workers.rs")) {
             for (at, _) in source.code.match_indices(name) {
@@ -38,16 +25,16 @@ fn only_the_terminal_program_touches_the_machine() {
             }
         }
     }
-    report("files, environment, network and clock are for crates/cli/src alone", violations);
+    report("files, environment, network and clock are for the terminal program alone", violations);
 }
 
 #[test]
 fn the_product_names_no_recorded_cluster_and_no_machine() {
     let foreign = ["sangfor", "hnbk692u", "platos", "novalocal", "/work/", "/root/"];
     let mut violations = Vec::new();
-    for source in sources("src") {
-        let product = source.product_code().len();
-        for (at, literal) in source.literals.iter().filter(|(at, _)| *at < product) {
+    for source in product() {
+        let end = source.product_code().len();
+        for (at, literal) in source.literals.iter().filter(|(at, _)| *at < end) {
             for word in foreign.iter().filter(|word| literal.to_lowercase().contains(**word)) {
                 violations.push(format!("{}:{}: `{word}` in a string", source.path, source.line(*at)));
             }
@@ -66,7 +53,7 @@ fn the_product_names_no_recorded_cluster_and_no_machine() {
 #[test]
 fn the_core_has_no_hash_order() {
     let mut violations = Vec::new();
-    for source in sources("src").iter().filter(|it| layer(&it.path).is_some_and(|own| !matches!(own, "ui" | "bin"))) {
+    for source in product().iter().filter(|it| it.path.starts_with("crates/") && !is_terminal_program(it)) {
         for name in ["HashMap", "HashSet"] {
             for at in words(source.product_code(), name) {
                 violations.push(format!("{}:{}: use {} instead of {name}", source.path, source.line(at), name.replace("Hash", "BTree")));
@@ -81,7 +68,7 @@ fn nothing_can_reach_the_network() {
     let calls =
         ["fetch_with", "send_beacon", "WebSocket", "XmlHttpRequest", "EventSource", "RtcPeerConnection", "WebTransport", "gloo_net"];
     let mut violations = Vec::new();
-    for source in sources("src") {
+    for source in product() {
         for name in calls {
             for (at, _) in source.code.match_indices(name) {
                 violations.push(format!("{}:{}: `{name}`", source.path, source.line(at)));
@@ -94,7 +81,7 @@ fn nothing_can_reach_the_network() {
 #[test]
 fn no_network_api_is_compiled_in() {
     let metadata: serde_json::Value = serde_json::from_str(&cargo(&["metadata", "--no-deps", "--format-version", "1"])).expect("JSON");
-    let package = metadata["packages"].as_array().expect("packages").iter().find(|it| it["name"] == "porthole").expect("this package");
+    let packages = metadata["packages"].as_array().expect("packages");
     let network = [
         "Request",
         "Response",
@@ -111,7 +98,7 @@ fn no_network_api_is_compiled_in() {
         "BroadcastChannel",
     ];
     let mut violations = Vec::new();
-    for dependency in package["dependencies"].as_array().expect("dependencies") {
+    for dependency in packages.iter().flat_map(|it| it["dependencies"].as_array().expect("dependencies")) {
         let name = dependency["name"].as_str().expect("a name");
         if ["reqwest", "gloo", "gloo-net", "ureq", "hyper", "reqwasm", "curl"].contains(&name) {
             violations.push(format!("Cargo.toml: `{name}` can reach the network"));

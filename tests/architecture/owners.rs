@@ -1,14 +1,14 @@
-//! Some concepts have one owner, which ARCHITECTURE.md names. A second copy usually shows in its string literals.
+//! Some concepts have one owner, which the introduction of its crate names. A second copy usually shows in its string literals.
 
 use super::report;
-use crate::support::source::sources;
+use crate::support::source::product;
 
 /// The owners, as path prefixes; literals of the concept; and how many of them make a copy.
 const CONCEPTS: [(&[&str], &[&str], usize); 6] = [
     (&["crates/base/src/command_line"], &["k", "kubecolor", "microk8s.kubectl", "kubectx", "kubens", "use-context"], 2),
     // The plugin has options of its own, and writes commands. A drill offers the commonest options for completion.
     (
-        &["crates/base/src/command_line", "src/bin/", "crates/session/src/collect/", "crates/teach/src/drill/kubectl/complete.rs"],
+        &["crates/base/src/command_line", "crates/cli/", "crates/session/src/collect/", "crates/teach/src/drill/kubectl/complete.rs"],
         &["--namespace", "--selector", "--all-namespaces", "--previous"],
         3,
     ),
@@ -25,7 +25,7 @@ const CONCEPTS: [(&[&str], &[&str], usize); 6] = [
 #[test]
 fn no_concept_has_a_second_copy() {
     let mut violations = Vec::new();
-    for source in sources("src").iter().filter(|file| !file.path.ends_with("/tests.rs")) {
+    for source in product().iter().filter(|file| !file.path.ends_with("/tests.rs")) {
         let end = source.product_code().len();
         for (owners, literals, limit) in CONCEPTS {
             let found = literals.iter().filter(|wanted| source.literals.iter().any(|(at, text)| *at < end && text == **wanted));

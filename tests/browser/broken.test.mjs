@@ -89,7 +89,7 @@ for (const { way, en, zh, report } of [
     way: 'panics',
     en: /Porthole stopped with an internal error/,
     zh: /Porthole 因自身的程序错误而停止/,
-    report: /^porthole \S+ \| panic \| src\/parse\/formats\/table\.rs:12:5 \| 1 inputs, \d+ bytes$/,
+    report: /^porthole \S+ \| panic \| crates\/read\/src\/parse\/formats\/table\.rs:12:5 \| 1 inputs, \d+ bytes$/,
   },
   {
     way: 'runs out of memory',

@@ -12,8 +12,9 @@ fn no_text_has_a_word_that_the_glossary_replaces() {
     let avoided: Vec<&str> =
         glossary.lines().filter_map(|row| row.split('|').nth(3)).skip(2).flat_map(|cell| cell.trim().split('、')).collect();
     assert!(avoided.contains(&"遮盖"), "{avoided:?}");
-    let paths =
-        [("src", "rs"), ("src", "yaml"), ("docs", "md"), ("gallery", "txt")].into_iter().flat_map(|(folder, ending)| files(folder, ending));
+    let paths = [("src", "rs"), ("crates", "rs"), ("crates", "yaml"), ("docs", "md"), ("gallery", "txt")]
+        .into_iter()
+        .flat_map(|(folder, ending)| files(folder, ending));
     let mut found = Vec::new();
     for path in paths.chain(["README.zh-CN.md".into()]).filter(|path| !path.ends_with(GLOSSARY)) {
         let text = read_to_string(&path).unwrap();

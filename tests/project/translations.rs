@@ -7,7 +7,7 @@ use std::path::Path;
 use serde_yaml_ng::Value;
 
 use crate::support::prose::is_han;
-use crate::support::source::{Source, sources};
+use crate::support::source::{Source, product};
 
 /// Lower-case names that are not translated.
 const NAMES: [&str; 13] = [
@@ -92,7 +92,7 @@ fn pairs_in(value: &Value, path: &Path) -> Vec<Pair> {
 }
 
 fn all_pairs() -> Vec<Pair> {
-    let found: Vec<_> = sources("src").iter().flat_map(pairs).collect();
+    let found: Vec<_> = product().iter().flat_map(pairs).collect();
     let wrong: Vec<&String> = found.iter().filter_map(|it| it.as_ref().err()).collect();
     assert!(wrong.is_empty(), "calls that cannot be read:\n{wrong:#?}");
     let in_yaml =

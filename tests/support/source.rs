@@ -34,6 +34,13 @@ impl Source {
     }
 }
 
+/// The sources of the page and of every crate. Code that only runs during the build is left out.
+pub fn product() -> Vec<Source> {
+    let mut all = sources("src");
+    all.extend(sources("crates").into_iter().filter(|it| it.path.contains("/src/") && !it.path.starts_with("crates/codegen/")));
+    all
+}
+
 /// Every `.rs` file below a folder of the package, in order.
 pub fn sources(folder: &str) -> Vec<Source> {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));

@@ -36,8 +36,11 @@ mod tests {
 
     #[test]
     fn a_report_names_place_version_and_counts() {
-        let fault = Fault { kind: FaultKind::Panic, place: "src/parse/table.rs:12:5".to_owned() };
+        let fault = Fault { kind: FaultKind::Panic, place: "crates/read/src/parse/table.rs:12:5".to_owned() };
         let report = redacted_report(&fault, &[10, 32]);
-        assert_eq!(report, format!("porthole {} | panic | src/parse/table.rs:12:5 | 2 inputs, 42 bytes", env!("CARGO_PKG_VERSION")));
+        assert_eq!(
+            report,
+            format!("porthole {} | panic | crates/read/src/parse/table.rs:12:5 | 2 inputs, 42 bytes", env!("CARGO_PKG_VERSION"))
+        );
     }
 }
