@@ -11,7 +11,7 @@ REPORTER ?= spec
 STEP := scripts/step.sh
 IN_ORDER = MAKEFLAGS= make REPORTER=$(REPORTER) --no-print-directory
 HOST := --locked --workspace --exclude bindgen-driver --no-default-features --features porthole/cli,porthole/web
-# `bench` has no tests, and selecting it builds the library once more.
+# `bench` has no tests.
 TESTED := $(HOST) --exclude bench
 # Not nextest: with one process per test, the catalogue and the analysed rule inputs cannot be shared.
 RUST_TESTS := cargo test --quiet --no-fail-fast
@@ -26,8 +26,8 @@ SLOW_TESTS := diagnosis::laws:: diagrams::map_rules::the_rules_hold_for_every_ i
 	the_rules_hold_for_the_gallery first_answers::catalogue_samples every_recorded_cause_with_a_card \
 	commands_that_make_changes_are_marked no_shared_form_has_a_planted_value
 SKIP = $(addprefix --skip=,$(SLOW_TESTS))
-# The slow tests and `make program` share this build. The unit tests are a second copy of the library, and do not gain from it.
-OPTIMISED := --config profile.dev.package.porthole.opt-level=1
+# The slow tests and `make program` share this build of our own crates. The unit tests compile each crate again, and do not gain from it.
+OPTIMISED := --config profile.dev.opt-level=1 --config 'profile.dev.package."*".opt-level=0'
 # `make test-all` sets OPTIMISE, so that the quick tests use that build too.
 QUICK_BUILD = $(if $(OPTIMISE),$(OPTIMISED))
 KUBECTL_TEST := kubectl_accepts_every_suggested_command
@@ -159,10 +159,10 @@ native-tests:
 	@$(IN_ORDER) slow-tests program-tests script-tests
 
 unit-tests:
-	@$(STEP) "tests: units of the library, packer" $(RUST_TESTS) $(TESTED) --lib --examples
+	@$(STEP) "tests: units of each crate" $(RUST_TESTS) $(TESTED) --lib --examples
 
 quick-tests:
-	@$(STEP) "tests: library and terminal program" $(RUST_TESTS) $(TESTED) $(QUICK_BUILD) --bins --test integration -- $(SKIP)
+	@$(STEP) "tests: library and terminal program" $(RUST_TESTS) $(TESTED) $(QUICK_BUILD) --test integration -- $(SKIP)
 
 slow-tests:
 	@$(STEP) "tests: the slow ones" $(RUST_TESTS) $(TESTED) $(OPTIMISED) --test integration -- $(SLOW_TESTS) --skip=$(KUBECTL_TEST)
@@ -200,7 +200,7 @@ script-lints:
 workflow-lints:
 	@$(STEP) --needs actionlint "workflows" actionlint .github/workflows/*.yml
 
-# Without the tests, so that the library is checked once instead of twice.
+# Without the tests, so that each crate is checked once instead of twice.
 library-lints:
 	@$(STEP) "lints: library, terminal program" cargo clippy $(HOST) --lib --bins --examples -- -D warnings
 
@@ -216,14 +216,14 @@ driver-lints:
 	@$(STEP) "lints: wasm-bindgen driver" cargo clippy --locked --package bindgen-driver --examples -- -D warnings
 
 documentation:
-	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
+	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc $(HOST) --lib --no-deps
 
 # One after the other, because Cargo locks its folder.
 cargo-checks:
 	@$(IN_ORDER) native-lints driver-lints documentation installation
 
 installation: program
-	@$(STEP) "installs from a repository and from its package" scripts/installable.sh "$(PROGRAM)"
+	@$(STEP) "installs from a repository and from its packages" scripts/installable.sh "$(PROGRAM)"
 
 # The same build as in index.html, so Trunk finds it up to date.
 page-module:

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Checks that the terminal program installs from a repository and from its package, and that it then works in another folder.
+# Checks that the terminal program installs from a repository and from its packages, and that it then works in another folder.
 # Uses the checkout as it is, committed or not.
 #
-# Given the program of `make program`, it does not compile the library: it installs stub sources, and checks that the package has
-# every file that the compiler read for that program. With --full, it compiles the package's own sources instead.
+# Given the program of `make program`, it does not compile our crates: it installs stub sources, and checks that the packages have
+# every file that the compiler read for that program. With --full, it compiles the real sources both times.
 # usage: scripts/installable.sh PROGRAM | --full
 set -euo pipefail
 program=${1:?name the program that make program has built, or use --full}
@@ -24,9 +24,23 @@ install_into() { # root option...
   [ "$programs" = $'kubectl-porthole\nporthole' ] || fail "installed $(tr '\n' ' ' <<<"$programs"), not porthole and its kubectl plugin"
 }
 
-stub() { # folder
-  echo >"$1/src/lib.rs"
-  echo 'fn main() {}' >"$1/src/bin/porthole/main.rs"
+stub() { # package folder...
+  local folder file
+  for folder in "$@"; do
+    echo >"$folder/src/lib.rs"
+    for file in "$folder"/{build.rs,build/main.rs,src/bin/porthole.rs}; do
+      if [ -f "$file" ]; then echo 'fn main() {}' >"$file"; fi
+    done
+  done
+}
+
+try() { # program
+  local answer help
+  answer=$(cd "$work/elsewhere" && "$1" diagnose --lang en bookshop.txt)
+  grep -q '^Critical  .*redis' <<<"$answer" || fail "the program printed: $answer"
+  help=$("$(dirname "$1")/kubectl-porthole" --lang en --help)
+  grep -q '^  kubectl porthole collect ' <<<"$help" || fail "the plugin printed: $help"
+  echo "in another folder: diagnoses the example"
 }
 
 # Cargo writes the files that a program was made from as one rule of a makefile. Those in its own folder are generated.
@@ -38,51 +52,55 @@ check_sources() { # rule
   for path in "${paths[@]:1}"; do
     case $path in "$CARGO_BUILD_BUILD_DIR"/*) continue ;; esac
     path=${path#"$root"/}
-    [ -e "$work/package/$path" ] || fail "not in the package: $path"
+    case $path in
+      crates/*) [ -e "$work/packages/porthole-${path#crates/}" ] ;;
+      *) [ -e "$work/packages/porthole/$path" ] ;;
+    esac || fail "not in a package: $path"
     count=$((count + 1))
   done
   [ "$count" -gt 0 ] || fail "$1 lists no source"
-  echo "the package has all $count files that the compiler read"
+  echo "the packages have all $count files that the compiler read"
 }
-
-# Packaging replaces a path dependency with the registry's crate of that name, which anyone could have published.
-paths=$(cargo tree --locked --package porthole --all-features --target all --edges all --prefix none | grep -F ' (/' | sort -u)
-[ "$(wc -l <<<"$paths")" -eq 1 ] || fail "not in the package: $paths"
 
 commit=(-c user.name=checkout -c user.email=checkout@localhost -c commit.gpgsign=false commit --quiet --no-verify)
 git init --quiet --bare "$work/repository"
 git --git-dir="$work/repository" --work-tree=. add --all
 git --git-dir="$work/repository" --work-tree=. "${commit[@]}" --message=checkout
 git clone --quiet "$work/repository" "$work/clone"
+mkdir "$work/packages" "$work/elsewhere"
+cp crates/teach/src/examples/bookshop.txt "$work/elsewhere"
 
-(cd "$work/clone" && cargo package --quiet --locked --no-verify --package porthole)
-crate=$(ls -t "$CARGO_TARGET_DIR"/package/porthole-*.crate | head -1)
-mkdir "$work/package" "$work/elsewhere"
+# In a package, our crates come from the registry, where anyone could have published their names. So each is patched to its own package.
+(cd "$work/clone" && CARGO_BUILD_BUILD_DIR=$CARGO_TARGET_DIR cargo package --quiet --locked --no-verify --workspace)
+version=$(scripts/release-tag.sh)
+patches=()
+for folder in . crates/*; do
+  name=porthole
+  if [ "$folder" != . ]; then
+    name=porthole-${folder#crates/}
+    patches+=(--config "patch.crates-io.$name.path='$work/packages/$name'")
+  fi
+  mkdir "$work/packages/$name"
+  # Packaged files have old timestamps. Without -m, cargo would take an earlier build for up to date.
+  tar -xmzf "$CARGO_TARGET_DIR/package/$name-${version#v}.crate" -C "$work/packages/$name" --strip-components 1
+done
 
 # In a repository, cargo must also pick the right package among all manifests and accept the lock file. Stub sources are enough for that.
-stub "$work/clone"
-git -C "$work/clone" "${commit[@]}" --all --message=stub
-install_into "$work/from-git" --git "file://$work/clone"
-echo "from a repository, with stub sources: installed"
-
-# Packaged files have old timestamps. Without -m, cargo would take the build of the stubs for up to date.
-tar -xmzf "$crate" -C "$work/package" --strip-components 1
-if [ "$program" = --full ]; then
-  install_into "$work/from-package" --path "$work/package"
-  program=$work/from-package/bin/porthole
-else
+if [ "$program" != --full ]; then
   check_sources "$program.d"
-  stub "$work/package"
-  install_into "$work/from-package" --path "$work/package"
+  stub "$work/clone" "$work"/clone/crates/* "$work"/packages/*
+  git -C "$work/clone" "${commit[@]}" --all --message=stub
 fi
-echo "from the package, $(du -h "$crate" | cut -f1): installed"
+install_into "$work/from-git" --git "file://$work/clone"
+echo "from a repository: installed"
 
-answer=$(cd "$work/elsewhere" && "$program" diagnose --lang en - <<'PASTE'
-NAME    READY   STATUS             RESTARTS   AGE
-web-1   0/1     CrashLoopBackOff   7          5m
-PASTE
-)
-grep -q '^Critical  web-1 ' <<<"$answer" || fail "the program printed: $answer"
-help=$("$(dirname "$program")/kubectl-porthole" --lang en --help)
-grep -q '^  kubectl porthole collect ' <<<"$help" || fail "the plugin printed: $help"
-echo "in another folder: diagnoses"
+cargo update --quiet --workspace --manifest-path "$work/packages/porthole/Cargo.toml" "${patches[@]}"
+install_into "$work/from-packages" --path "$work/packages/porthole" "${patches[@]}"
+echo "from the packages: installed"
+
+if [ "$program" = --full ]; then
+  try "$work/from-git/bin/porthole"
+  try "$work/from-packages/bin/porthole"
+else
+  try "$program"
+fi

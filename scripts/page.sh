@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 
 say() { printf '[page] %s\n' "$*" >&2; }
 
-# Cargo prints nothing while it compiles the library, which is most of the build.
+# Cargo prints nothing while it compiles a large crate.
 show_progress() {
   local seconds=0
   while sleep 1; do

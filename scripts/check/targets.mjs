@@ -2,9 +2,9 @@
 
 const RUST = /\.rs$|(^|\/)Cargo\.(toml|lock)$|^(clippy|rustfmt)\.toml$|^\.cargo\//;
 /** These change how everything is compiled. */
-const BUILD = /^build\.rs$|^Cargo\.|^clippy\.toml$|^\.cargo\//;
-const DIAGNOSIS = /^(src\/diagnose|tests\/rules|tests\/snapshots\/first_answers)\//;
-const USES_PROGRAM = /^README|^docs\/|^lab\/|^tests\/clients\/|^src\/bin\/porthole\/mcp|^src\/export\/json/;
+const BUILD = /^crates\/(codegen\/|\w+\/(build\b|Cargo\.))|^Cargo\.|^clippy\.toml$|^\.cargo\//;
+const DIAGNOSIS = /^(crates\/diagnose\/src|tests\/rules|tests\/snapshots\/first_answers)\//;
+const USES_PROGRAM = /^README|^docs\/|^lab\/|^tests\/clients\/|^crates\/cli\/src\/mcp|^crates\/export\/src\/json/;
 
 /** In the order in which they run. @type {Record<string, RegExp[]>} */
 const TRIGGERS = {
@@ -12,7 +12,7 @@ const TRIGGERS = {
   'script-lints': [/\.(m?js|ts|css|json)$/],
   'workflow-lints': [/^\.github\/|^action\.yml$/],
   'script-tests': [/^(scripts|\.github|tests\/release)\/|^action\.yml$|^Cargo\.toml$/],
-  'library-lints': [RUST, /^src\//],
+  'library-lints': [RUST, /^(crates|src)\//],
   'native-lints': [BUILD, /^tests\/.*\.rs$/],
   'page-lints': [BUILD, /^src\/(ui|bin\/page)\b/],
   'driver-lints': [/^packaging\/bindgen\//],
@@ -26,13 +26,13 @@ const TRIGGERS = {
 export const ALL_TARGETS = Object.keys(TRIGGERS).filter((target) => target !== 'library-lints');
 
 /**
- * Whether a source file has unit tests, or has code that only the page compiles. Each costs another pass over the library.
+ * Whether a source file has unit tests, or has code that only the page compiles. Each costs another pass over its crate.
  * @param {string} source
  */
 function targetsOfSource(source) {
   const targets = [];
   if (/#\[(test\]|cfg\(test\))/.test(source)) targets.push('native-lints', 'unit-tests');
-  if (/feature = "web"|target_arch/.test(source)) targets.push('page-lints');
+  if (/target_(arch|family)/.test(source)) targets.push('page-lints');
   return targets;
 }
 
