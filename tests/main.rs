@@ -1,5 +1,6 @@
 //! All integration tests, in one crate so that they link once. Each folder is a subject. The fixtures of a file are in the folder of the
 //! same name beside it; those that many subjects use are in `corpus/` and `rules/`. `support/fixture.rs` describes the fixture format.
+#![expect(unreachable_pub, reason = "a test program exports nothing")]
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,

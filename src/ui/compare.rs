@@ -1,4 +1,4 @@
 //! The comparison of two outputs.
 
-pub mod strings;
-pub mod view;
+pub(crate) mod strings;
+pub(crate) mod view;

@@ -2,9 +2,9 @@
 //!
 //! Most views are plain functions of this context. The submodules are the services that several features use.
 
-pub mod fetch_lines;
-pub mod input_store;
-pub mod storage;
+pub(crate) mod fetch_lines;
+pub(crate) mod input_store;
+pub(crate) mod storage;
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use crate::ui::worker::client::Client;
 
 /// The reducer's state. Yew's handle always yields the newest value, so each render clones the inner `Rc` to get a snapshot that
 /// can be compared with the previous one.
-pub struct Store(pub Rc<AppState>);
+pub(crate) struct Store(pub Rc<AppState>);
 
 impl Reducible for Store {
     type Action = Msg;
@@ -32,7 +32,7 @@ impl Reducible for Store {
 
 /// Handles that live as long as the page and are not part of the state.
 #[derive(Clone, Default, PartialEq)]
-pub struct Services {
+pub(crate) struct Services {
     pub client: Client,
     /// The contents of the inputs.
     pub vault: Vault,
@@ -41,7 +41,7 @@ pub struct Services {
 
 /// A snapshot of the state, with the means to change it.
 #[derive(Clone)]
-pub struct App {
+pub(crate) struct App {
     pub state: Rc<AppState>,
     pub dispatcher: UseReducerDispatcher<Store>,
     pub services: Services,
@@ -55,7 +55,7 @@ impl PartialEq for App {
 }
 
 impl App {
-    pub fn send(&self, msg: Msg) {
+    pub(crate) fn send(&self, msg: Msg) {
         self.dispatcher.dispatch(msg);
     }
 
@@ -66,27 +66,27 @@ impl App {
     }
 
     /// Translates a static text.
-    pub fn t(&self, text: Text) -> &'static str {
+    pub(crate) fn t(&self, text: Text) -> &'static str {
         text.get(self.state.lang)
     }
 
     /// Translates a formatted phrase, and makes any invisible characters from the input visible.
-    pub fn p(&self, phrase: &Phrase) -> AttrValue {
+    pub(crate) fn p(&self, phrase: &Phrase) -> AttrValue {
         AttrValue::from(reveal_for_page(phrase.get(self.state.lang)))
     }
 
-    pub fn lang(&self) -> Lang {
+    pub(crate) fn lang(&self) -> Lang {
         self.state.lang
     }
 
     /// A callback that ignores its event and sends `msg`.
-    pub fn on<E>(&self, msg: Msg) -> Callback<E> {
+    pub(crate) fn on<E>(&self, msg: Msg) -> Callback<E> {
         let dispatcher = self.dispatcher.clone();
         Callback::from(move |_| dispatcher.dispatch(msg.clone()))
     }
 
     /// A callback that maps its event to a message.
-    pub fn on_with<E>(&self, msg: impl Fn(E) -> Msg + 'static) -> Callback<E> {
+    pub(crate) fn on_with<E>(&self, msg: impl Fn(E) -> Msg + 'static) -> Callback<E> {
         let dispatcher = self.dispatcher.clone();
         Callback::from(move |event| dispatcher.dispatch(msg(event)))
     }

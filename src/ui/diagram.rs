@@ -1,31 +1,31 @@
 //! The diagram: paints a [`Scene`](porthole_layout::scene::Scene) as SVG or on a canvas, with pan, zoom and keyboard navigation.
 
 pub(crate) mod badge;
-pub mod beyond;
-pub mod camera;
-pub mod emphasis;
-pub mod entrance;
-pub mod file;
+pub(crate) mod beyond;
+pub(crate) mod camera;
+pub(crate) mod emphasis;
+pub(crate) mod entrance;
+pub(crate) mod file;
 mod focus;
-pub mod follow;
+pub(crate) mod follow;
 mod glide;
 mod keys;
-pub mod legend;
-pub mod minimap;
-pub mod mirror;
+pub(crate) mod legend;
+pub(crate) mod minimap;
+pub(crate) mod mirror;
 mod nodes;
 mod open_button;
-pub mod overlay;
-pub mod path;
-pub mod picture;
-pub mod pixels;
-pub mod pointer;
-pub mod raster;
-pub mod sheet;
-pub mod steer;
-pub mod still;
-pub mod toolbar;
-pub mod view;
+pub(crate) mod overlay;
+pub(crate) mod path;
+pub(crate) mod picture;
+pub(crate) mod pixels;
+pub(crate) mod pointer;
+pub(crate) mod raster;
+pub(crate) mod sheet;
+pub(crate) mod steer;
+pub(crate) mod still;
+pub(crate) mod toolbar;
+pub(crate) mod view;
 mod viewport;
 
 #[cfg(test)]
@@ -46,7 +46,7 @@ use crate::ui::theme::Theme;
 
 /// Properties of [`diagram`].
 #[derive(Properties, PartialEq)]
-pub struct ViewProps {
+pub(crate) struct ViewProps {
     pub scene: Sheet,
     pub lang: Lang,
     /// The part that the inspector shows.
@@ -69,7 +69,7 @@ pub struct ViewProps {
 }
 
 /// Renders the diagram. A scene of a different size or number of parts resets the component.
-pub fn diagram(props: ViewProps) -> Html {
+pub(crate) fn diagram(props: ViewProps) -> Html {
     let Size { w, h } = props.scene.size;
     // The architecture is laid out again for each size and incident. A constant key preserves the keyboard focus.
     let key =

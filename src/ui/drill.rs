@@ -1,11 +1,11 @@
 //! Drills: playing one, making one from the current cluster, and the gallery of ready-made ones.
 
-pub mod answer;
-pub mod effects;
-pub mod gallery;
-pub mod gallery_strings;
-pub mod make;
+pub(crate) mod answer;
+pub(crate) mod effects;
+pub(crate) mod gallery;
+pub(crate) mod gallery_strings;
+pub(crate) mod make;
 mod repair;
-pub mod state;
-pub mod strings;
-pub mod view;
+pub(crate) mod state;
+pub(crate) mod strings;
+pub(crate) mod view;

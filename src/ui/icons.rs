@@ -4,7 +4,7 @@ use porthole_diagnose::result::finding::Severity;
 use yew::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Glyph {
+pub(crate) enum Glyph {
     /// An octagon with a cross: broken.
     Broken,
     /// A triangle with an exclamation mark: warning.
@@ -56,7 +56,7 @@ pub enum Glyph {
 
 impl Glyph {
     /// The icon of a severity.
-    pub const fn of_severity(severity: Severity) -> Self {
+    pub(crate) const fn of_severity(severity: Severity) -> Self {
         match severity {
             Severity::Critical => Self::Broken,
             Severity::Warning => Self::Look,
@@ -78,7 +78,7 @@ impl Glyph {
 }
 
 /// A 16-pixel icon. Status icons have their own colour, and the others use the text colour.
-pub fn icon(glyph: Glyph) -> Html {
+pub(crate) fn icon(glyph: Glyph) -> Html {
     let drawing = match glyph {
         Glyph::Broken => solid("M5 1h6l4 4v6l-4 4H5l-4-4V5z", "M5.6 5.6l4.8 4.8M10.4 5.6l-4.8 4.8"),
         Glyph::Look => solid("M8 1.3 15.4 14.4H.6z", "M8 6v4M8 12.1v.2"),
@@ -144,7 +144,7 @@ fn line(path: &'static str) -> Html {
 }
 
 /// The logo: a porthole with a water line.
-pub fn logo() -> Html {
+pub(crate) fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 32 32" width="32" height="32" aria-hidden="true" focusable="false">
             <circle class="logo-ring" cx="16" cy="16" r="15" />

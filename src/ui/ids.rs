@@ -1,28 +1,28 @@
 //! The ids of elements that a view renders and another module focuses or scrolls to.
 
 /// The class screen.
-pub const CLASS: &str = "class";
+pub(crate) const CLASS: &str = "class";
 
 /// The heading of a drill's answer choices.
-pub const DRILL_CHOICES: &str = "drill-choices";
+pub(crate) const DRILL_CHOICES: &str = "drill-choices";
 
 /// The scrolling output of a drill's terminal.
-pub const DRILL_LOG: &str = "printed";
+pub(crate) const DRILL_LOG: &str = "printed";
 
 /// The input element of a drill's terminal.
-pub const DRILL_PROMPT: &str = "prompt";
+pub(crate) const DRILL_PROMPT: &str = "prompt";
 
 /// The heading of a drill's solution.
-pub const DRILL_SOLUTION: &str = "drill-solution";
+pub(crate) const DRILL_SOLUTION: &str = "drill-solution";
 
 /// The inspector column.
-pub const INSPECTOR: &str = "inspector";
+pub(crate) const INSPECTOR: &str = "inspector";
 
 /// The heading of the reference or of its open entry.
-pub const REFERENCE_HEADING: &str = "entry";
+pub(crate) const REFERENCE_HEADING: &str = "entry";
 
 /// The search field.
-pub const SEARCH_FIELD: &str = "find";
+pub(crate) const SEARCH_FIELD: &str = "find";
 
 /// The top of the findings column.
 pub(crate) const VERDICT: &str = "verdict";
@@ -31,9 +31,9 @@ pub(crate) const VERDICT: &str = "verdict";
 pub(crate) const ANSWER: &str = "open-answer";
 
 /// The current moment of a what-if.
-pub const WHATIF_NOW: &str = "whatif-now";
+pub(crate) const WHATIF_NOW: &str = "whatif-now";
 
 /// The heading of an incident.
-pub fn incident_heading(index: usize) -> String {
+pub(crate) fn incident_heading(index: usize) -> String {
     format!("incident-{index}")
 }

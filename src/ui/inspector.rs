@@ -1,10 +1,10 @@
 //! The inspector: everything about the selected part.
 
 mod connections;
-pub mod facts;
+pub(crate) mod facts;
 pub(crate) mod purpose;
-pub mod reach;
-pub mod records;
-pub mod strings;
-pub mod summary;
-pub mod view;
+pub(crate) mod reach;
+pub(crate) mod records;
+pub(crate) mod strings;
+pub(crate) mod summary;
+pub(crate) mod view;

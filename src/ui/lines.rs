@@ -31,7 +31,7 @@ impl Lines {
 }
 
 /// Merges `(source, line)` pairs into half-open `(source, from, to)` ranges, so that adjacent lines are fetched in one call.
-pub fn ranges(mut wanted: Vec<(u32, u32)>) -> Vec<(u32, u32, u32)> {
+pub(crate) fn ranges(mut wanted: Vec<(u32, u32)>) -> Vec<(u32, u32, u32)> {
     let mut ranges: Vec<(u32, u32, u32)> = Vec::new();
     wanted.sort_unstable();
     wanted.dedup();

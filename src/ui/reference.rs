@@ -1,6 +1,6 @@
 //! The reference and the search.
 
-pub mod search;
-pub mod search_strings;
-pub mod strings;
-pub mod view;
+pub(crate) mod search;
+pub(crate) mod search_strings;
+pub(crate) mod strings;
+pub(crate) mod view;

@@ -1,8 +1,9 @@
-//! Sessions that the browser stores.
+//! Sessions that the browser stores. `session_file` writes one as text, and `packaging/boot/keep.js` stores that with the masked inputs: in
+//! `sessionStorage` for a reload, and in `IndexedDB` under a name.
 
 mod delete_button;
-pub mod effects;
+pub(crate) mod effects;
 pub mod session_file;
 pub mod state;
-pub mod strings;
-pub mod view;
+pub(crate) mod strings;
+pub(crate) mod view;

@@ -1,11 +1,11 @@
 //! The user's own text: what was read, its lines, corrections and the notice about secrets.
 
-pub mod chips;
-pub mod correction;
-pub mod correction_strings;
-pub mod drawer;
-pub mod secret_strings;
-pub mod secrets;
-pub mod source_card;
-pub mod strings;
-pub mod text_viewer;
+pub(crate) mod chips;
+pub(crate) mod correction;
+pub(crate) mod correction_strings;
+pub(crate) mod drawer;
+pub(crate) mod secret_strings;
+pub(crate) mod secrets;
+pub(crate) mod source_card;
+pub(crate) mod strings;
+pub(crate) mod text_viewer;

@@ -1,19 +1,19 @@
 //! The state of the page, and [`update`], the pure function that changes it. Effects observe the state and act on the browser.
 
 mod address;
-pub mod analysis;
+pub(crate) mod analysis;
 mod diagram;
-pub mod headline;
+pub(crate) mod headline;
 mod highlighted;
 mod inputs;
 mod matches;
 mod modes;
 pub mod msg;
-pub mod on_demand;
-pub mod pastes;
+pub(crate) mod on_demand;
+pub(crate) mod pastes;
 mod received;
 mod result;
-pub mod view;
+pub(crate) mod view;
 mod walk;
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
 //! The table view.
 
-pub mod state;
-pub mod strings;
-pub mod view;
+pub(crate) mod state;
+pub(crate) mod strings;
+pub(crate) mod view;

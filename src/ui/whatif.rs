@@ -1,6 +1,6 @@
 //! What-if: simulates a failure on the diagram.
 
-pub mod effects;
-pub mod state;
-pub mod strings;
-pub mod view;
+pub(crate) mod effects;
+pub(crate) mod state;
+pub(crate) mod strings;
+pub(crate) mod view;

@@ -1,17 +1,18 @@
-//! The Web Worker that runs analysis and layout off the main thread.
+//! The Web Worker that runs analysis and layout off the main thread. There is only one, because browsers give no shared memory to a page
+//! that is opened from a file.
 //!
 //! The page's `client` sends a [`protocol::Request`]; in the worker, `exports` passes it to the [`handler`], which answers from the
 //! [`state`].
 
-pub mod analyse;
-pub mod browser_file;
-pub mod client;
+pub(crate) mod analyse;
+pub(crate) mod browser_file;
+pub(crate) mod client;
 mod comparison;
-pub mod exports;
-pub mod fault;
-pub mod fetch_details;
+pub(crate) mod exports;
+pub(crate) mod fault;
+pub(crate) mod fetch_details;
 pub mod further_input;
-pub mod gb18030;
+pub(crate) mod gb18030;
 pub mod handler;
 mod masked;
 mod output_form;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 /// Whether this is a Chinese character.
-pub fn is_han(c: char) -> bool {
+pub(crate) fn is_han(c: char) -> bool {
     matches!(c, '\u{4e00}'..='\u{9fff}' | '\u{3400}'..='\u{4dbf}')
 }
 
@@ -13,7 +13,7 @@ fn code(text: &str) -> BTreeSet<&str> {
 }
 
 /// Checks that both texts are trimmed and non-empty, use the script and punctuation of their language, and quote the same identifiers.
-pub fn check(what: &str, en: &str, zh: &str) {
+pub(crate) fn check(what: &str, en: &str, zh: &str) {
     for text in [en, zh] {
         assert!(!text.trim().is_empty() && text.trim() == text, "{what}: {text:?}");
         assert!(!text.contains("  "), "{what}: two spaces in {text:?}");
@@ -35,7 +35,7 @@ pub fn check(what: &str, en: &str, zh: &str) {
 }
 
 /// Like [`check`], and also requires final punctuation.
-pub fn check_sentences(what: &str, en: &str, zh: &str) {
+pub(crate) fn check_sentences(what: &str, en: &str, zh: &str) {
     check(what, en, zh);
     assert!(en.ends_with(['.', '?', '!']), "{what}: {en:?}");
     assert!(zh.ends_with(['。', '？', '！']), "{what}: {zh:?}");

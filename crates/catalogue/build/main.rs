@@ -10,9 +10,10 @@ mod compile;
 mod fact;
 #[path = "../src/index.rs"]
 mod index;
-#[expect(dead_code, reason = "only the library searches")]
+#[expect(dead_code, unreachable_pub, reason = "only the library searches")]
 #[path = "../src/literals.rs"]
 mod literals;
+#[expect(unreachable_pub, reason = "the library exports these types")]
 #[path = "../src/schema.rs"]
 mod schema;
 mod source;

@@ -4,7 +4,7 @@
 
 /// What may appear between two literals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Gap {
+pub(crate) enum Gap {
     /// One word, captured under this name.
     Word(&'static str),
     /// Any text, captured under this name; `None` for `…`.
@@ -17,7 +17,7 @@ pub enum Gap {
 
 /// A parsed pattern.
 #[derive(Clone, Debug)]
-pub struct Pattern {
+pub(crate) struct Pattern {
     /// Folded with [`folded`].
     pub literals: Vec<String>,
     /// The gap before each literal, and one after the last.
@@ -34,7 +34,7 @@ const STEM_LEN: usize = 6;
 const BRACES: [&str; 2] = ["\u{1}", "\u{2}"];
 
 impl Pattern {
-    pub fn new(text: &'static str) -> Self {
+    pub(crate) fn new(text: &'static str) -> Self {
         // `{{` is a literal brace.
         let has_braces = text.contains("{{");
         let text = if has_braces {
@@ -83,12 +83,12 @@ impl Pattern {
     }
 
     /// The total length of the literals.
-    pub fn weight(&self) -> usize {
+    pub(crate) fn weight(&self) -> usize {
         self.literals.iter().map(String::len).sum()
     }
 
     /// The literal to search for first: the longest run without quotes, backslashes or line breaks, whose spelling varies between formats.
-    pub fn anchor(&self) -> &str {
+    pub(crate) fn anchor(&self) -> &str {
         let is_variable = |c: char| matches!(c, '"' | '\\' | '\n');
         let pieces = self.literals.iter().flat_map(|it| it.split(is_variable));
         pieces.map(str::trim).max_by_key(|it| it.len()).unwrap_or_default()

@@ -19,17 +19,17 @@ use crate::output::notice;
 use crate::{gb18030, memory, progress};
 
 /// Creates a session with the inputs at these paths.
-pub fn session(paths: &[PathBuf], options: &Options) -> Result<Session, Phrase> {
+pub(crate) fn session(paths: &[PathBuf], options: &Options) -> Result<Session, Phrase> {
     Ok(session_of(inputs::read(paths)?, options))
 }
 
-pub fn empty_session(options: &Options) -> Session {
+pub(crate) fn empty_session(options: &Options) -> Session {
     let mut session = Session::with_gb18030(gb18030::decoder);
     session.limit_memory(memory::for_reading(options.max_memory));
     session
 }
 
-pub fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
+pub(crate) fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
     let mut session = empty_session(options);
     for input in inputs {
         let head = input.bytes(SHARED_HEAD_LEN).ok().filter(|head| input.is_named && input.name != NAME && is_parcel(head));
@@ -47,11 +47,11 @@ pub fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
 }
 
 /// Reads and analyses the inputs, and warns if reading stopped, for commands whose output does not show that.
-pub fn analyzed(paths: &[PathBuf], options: &Options) -> Result<(Session, Report), Phrase> {
+pub(crate) fn analyzed(paths: &[PathBuf], options: &Options) -> Result<(Session, Report), Phrase> {
     Ok(analyzed_inputs(inputs::read(paths)?, options))
 }
 
-pub fn analyzed_inputs(inputs: Vec<Input>, options: &Options) -> (Session, Report) {
+pub(crate) fn analyzed_inputs(inputs: Vec<Input>, options: &Options) -> (Session, Report) {
     let mut session = session_of(inputs, options);
     let report = analyze_masked(&mut session, options);
     warn_of_stops(&report, options.lang);
@@ -59,26 +59,26 @@ pub fn analyzed_inputs(inputs: Vec<Input>, options: &Options) -> (Session, Repor
 }
 
 /// Analyses a session, with the text of `--mask` masked in its inputs. Warns of each mask that matches nothing.
-pub fn analyze_masked(session: &mut Session, options: &Options) -> Report {
+pub(crate) fn analyze_masked(session: &mut Session, options: &Options) -> Report {
     warn_of_unused_masks(&apply_masks(session, &options.masks), options.lang);
     analyze(session)
 }
 
-pub fn analyze(session: &mut Session) -> Report {
+pub(crate) fn analyze(session: &mut Session) -> Report {
     progress::watch(session);
     let report = session.analyze();
     progress::erase();
     report
 }
 
-pub fn warn_of_stops(report: &Report, lang: Lang) {
+pub(crate) fn warn_of_stops(report: &Report, lang: Lang) {
     for stop in stop_notices(&report.sources) {
         notice(&Phrase::untranslated(printable(stop.get(lang), usize::MAX)), lang);
     }
 }
 
 /// Replaces a session by its masked copy and returns the number of occurrences of each mask.
-pub fn apply_masks(session: &mut Session, masks: &Masks) -> Vec<usize> {
+pub(crate) fn apply_masks(session: &mut Session, masks: &Masks) -> Vec<usize> {
     if masks.is_empty() {
         return Vec::new();
     }
@@ -90,7 +90,7 @@ pub fn apply_masks(session: &mut Session, masks: &Masks) -> Vec<usize> {
 }
 
 /// Masks are named by their position, because standard error often ends up in a log.
-pub fn warn_of_unused_masks(counts: &[usize], lang: Lang) {
+pub(crate) fn warn_of_unused_masks(counts: &[usize], lang: Lang) {
     for (index, _) in counts.iter().enumerate().filter(|(_, count)| **count == 0) {
         let warning = phrase!(
             "--mask value {number} was not found in the input, or is already masked",

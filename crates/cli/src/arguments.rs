@@ -25,7 +25,7 @@ struct Typed {
 }
 
 /// Fills in `options`, and returns the command to run. The language is set even if the arguments are invalid.
-pub fn read(arguments: &[OsString], options: &mut Options) -> Result<&'static Command, Phrase> {
+pub(crate) fn read(arguments: &[OsString], options: &mut Options) -> Result<&'static Command, Phrase> {
     let (mut words, typed) = split(arguments);
     for language in typed.iter().filter(|it| LANG.is_named(&it.name)) {
         apply(&LANG, language, options)?;

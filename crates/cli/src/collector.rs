@@ -1,7 +1,7 @@
 //! Collects from a live cluster: lists its objects, diagnoses them, and fetches the logs and descriptions that the diagnosis suggests.
 
 mod client;
-pub mod flags;
+pub(crate) mod flags;
 mod kubectl;
 mod other_kinds;
 mod process;
@@ -35,7 +35,7 @@ const MAX_FOLLOW_UPS: usize = 30;
 const MAX_RELATIVES: usize = 15;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub(crate) enum Ending {
     /// Everything was collected that the user may read.
     Complete,
     Incomplete,
@@ -43,7 +43,7 @@ pub enum Ending {
 }
 
 /// Fails only if kubectl cannot be started.
-pub fn collect(options: &Options) -> Result<(Transcript, Ending), Phrase> {
+pub(crate) fn collect(options: &Options) -> Result<(Transcript, Ending), Phrase> {
     let mut kubectl = Kubectl::new(options)?;
     let is_complete = gather(&mut kubectl, options)?;
     if let Some(message) = kubectl.stop_message() {

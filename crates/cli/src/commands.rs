@@ -1,17 +1,17 @@
 //! The commands. One definition gives a command's options, its help, its completions and its section of the manual page.
 
-pub mod about;
-pub mod collect;
-pub mod diagnose;
+pub(crate) mod about;
+pub(crate) mod collect;
+pub(crate) mod diagnose;
 mod diff;
 mod draw;
 mod drill;
-pub mod explain;
+pub(crate) mod explain;
 mod lesson;
 mod link;
 mod mcp;
-pub mod open;
-pub mod reach;
+pub(crate) mod open;
+pub(crate) mod reach;
 mod shell;
 mod whatif;
 
@@ -22,7 +22,7 @@ use crate::flags::Flag;
 use crate::options::Options;
 
 /// In the order of the help.
-pub const COMMANDS: &[&Command] = &[
+pub(crate) const COMMANDS: &[&Command] = &[
     &collect::COLLECT,
     &diagnose::DIAGNOSE,
     &diff::DIFF,
@@ -44,7 +44,7 @@ pub const COMMANDS: &[&Command] = &[
     &about::HELP,
 ];
 
-pub struct Command {
+pub(crate) struct Command {
     pub name: &'static str,
     pub operands: Operands,
     /// One line for the list of commands.
@@ -61,7 +61,7 @@ pub struct Command {
 
 /// The arguments of a command that are not options.
 #[derive(Clone, Copy)]
-pub enum Operands {
+pub(crate) enum Operands {
     None,
     /// Arguments that end in paths, with their placeholders.
     Paths(Text),
@@ -70,7 +70,7 @@ pub enum Operands {
     OneOf(Text, fn() -> Vec<&'static str>),
 }
 
-pub struct Table {
+pub(crate) struct Table {
     pub title: Text,
     pub rows: &'static [(&'static str, Text)],
 }
@@ -85,7 +85,7 @@ const EXIT_CODES: Text = text!("Exit codes", "退出码");
 const EXIT_NOT_KUBECTL: (&str, Text) = ("2", text!("the input contains no kubectl output", "输入中没有任何 kubectl 输出"));
 const EXIT_FOUND: (&str, Text) = ("3", text!("the answer meets the --fail-on threshold", "结论达到 --fail-on 的严重程度"));
 
-pub fn named(name: &str) -> Option<&'static Command> {
+pub(crate) fn named(name: &str) -> Option<&'static Command> {
     let name = match name {
         "licences" => about::LICENSES.name,
         // kubectl's spelling.

@@ -20,10 +20,10 @@ use crate::environment::lang_of;
 use crate::options::{Drawing, Format, Options};
 
 /// Stores a value, or returns what was expected instead.
-pub type Apply = fn(&mut Options, &OsStr) -> Result<(), Phrase>;
+pub(crate) type Apply = fn(&mut Options, &OsStr) -> Result<(), Phrase>;
 
 #[derive(Clone, Copy)]
-pub struct Flag {
+pub(crate) struct Flag {
     pub long: &'static str,
     pub short: Option<char>,
     pub value: Value,
@@ -33,7 +33,7 @@ pub struct Flag {
 
 /// What follows an option.
 #[derive(Clone, Copy)]
-pub enum Value {
+pub(crate) enum Value {
     None,
     /// Any text, with its placeholder in the help.
     Named(Text),
@@ -42,21 +42,21 @@ pub enum Value {
 }
 
 impl Flag {
-    pub const fn new(long: &'static str, value: Value, help: Text, apply: Apply) -> Self {
+    pub(crate) const fn new(long: &'static str, value: Value, help: Text, apply: Apply) -> Self {
         Self { long, short: None, value, help, apply }
     }
 
-    pub const fn short(self, short: char) -> Self {
+    pub(crate) const fn short(self, short: char) -> Self {
         Self { short: Some(short), ..self }
     }
 
     /// The same option with the help text for one command.
-    pub const fn with_help(self, help: Text) -> Self {
+    pub(crate) const fn with_help(self, help: Text) -> Self {
         Self { help, ..self }
     }
 
     /// Whether it is written like this, with its dashes.
-    pub fn is_named(&self, typed: &str) -> bool {
+    pub(crate) fn is_named(&self, typed: &str) -> bool {
         match typed.strip_prefix("--") {
             Some(long) => long == self.long,
             None => typed.chars().nth(1) == self.short,
@@ -65,7 +65,7 @@ impl Flag {
 }
 
 /// The options of every command.
-pub const COMMON: &[Flag] = &[LANG, HELP];
+pub(crate) const COMMON: &[Flag] = &[LANG, HELP];
 
 const FORMATS: [(&str, Format); 3] = [("text", Format::Text), ("markdown", Format::Markdown), ("json", Format::Json)];
 const ASSISTANT: &str = "assistant";
@@ -83,19 +83,20 @@ const VIEWS: [(&str, Picture); 5] = [
 const MAX_TIMEOUT: u64 = 86_400;
 const MIN_MEMORY: u64 = 16 << 20;
 
-pub const HELP: Flag = Flag::new("help", Value::None, text!("print this help", "显示本帮助"), |it, _| set(&mut it.help, true)).short('h');
+pub(crate) const HELP: Flag =
+    Flag::new("help", Value::None, text!("print this help", "显示本帮助"), |it, _| set(&mut it.help, true)).short('h');
 
-pub const VERSION: Flag =
+pub(crate) const VERSION: Flag =
     Flag::new("version", Value::None, text!("print the version", "显示版本"), |it, _| set(&mut it.version, true)).short('V');
 
-pub const LANG: Flag = Flag::new(
+pub(crate) const LANG: Flag = Flag::new(
     "lang",
     Value::OneOf(|| vec!["en", "zh"]),
     text!("language (default: from LC_ALL, LC_MESSAGES or LANG)", "语言（默认取自 LC_ALL、LC_MESSAGES 或 LANG）"),
     |it, value| set(&mut it.lang, lang_of(&value.to_string_lossy()).ok_or_else(|| Phrase::untranslated("en | zh"))?),
 );
 
-pub const FORMAT: Flag = Flag::new(
+pub(crate) const FORMAT: Flag = Flag::new(
     "format",
     Value::OneOf(|| names(&FORMATS)),
     text!("plain text (default), Markdown for issues and chat, or JSON", "供人阅读（默认）、贴到 issue 或聊天中、供程序读取"),
@@ -104,7 +105,7 @@ pub const FORMAT: Flag = Flag::new(
 .short('o');
 
 /// `--format` for the commands that print a diagnosis.
-pub const REPORT_FORMAT: Flag = Flag {
+pub(crate) const REPORT_FORMAT: Flag = Flag {
     value: Value::OneOf(|| [names(&FORMATS), vec![ASSISTANT]].concat()),
     help: text!(
         "plain text (default), Markdown for issues and chat, JSON, or a short text for an AI assistant",
@@ -117,7 +118,7 @@ pub const REPORT_FORMAT: Flag = Flag {
     ..FORMAT
 };
 
-pub const SIZE: Flag = Flag::new(
+pub(crate) const SIZE: Flag = Flag::new(
     "size",
     Value::Named(text!("CHARACTERS", "字符数")),
     text!("the largest size of the text for an assistant (default: 12000)", "交给助手的文本的最大长度（默认：12000）"),
@@ -127,7 +128,7 @@ pub const SIZE: Flag = Flag::new(
     },
 );
 
-pub const MAX_MEMORY: Flag = Flag::new(
+pub(crate) const MAX_MEMORY: Flag = Flag::new(
     "max-memory",
     Value::Named(text!("SIZE", "大小")),
     text!(
@@ -141,7 +142,7 @@ pub const MAX_MEMORY: Flag = Flag::new(
     },
 );
 
-pub const PAGE_URL: Flag = Flag::new(
+pub(crate) const PAGE_URL: Flag = Flag::new(
     "page-url",
     Value::Named(text!("URL", "地址")),
     text!(
@@ -151,7 +152,7 @@ pub const PAGE_URL: Flag = Flag::new(
     |options, value| set(&mut options.page_url, Some(page_url(&value.to_string_lossy())?)),
 );
 
-pub const INCIDENT: Flag = Flag::new(
+pub(crate) const INCIDENT: Flag = Flag::new(
     "incident",
     Value::Named(text!("NUMBER", "编号")),
     text!(
@@ -164,7 +165,7 @@ pub const INCIDENT: Flag = Flag::new(
     },
 );
 
-pub const FULL: Flag = Flag::new(
+pub(crate) const FULL: Flag = Flag::new(
     "full",
     Value::None,
     text!(
@@ -175,13 +176,13 @@ pub const FULL: Flag = Flag::new(
 );
 
 /// `--format` for the commands that have no JSON output.
-pub const PROSE_FORMAT: Flag = Flag {
+pub(crate) const PROSE_FORMAT: Flag = Flag {
     value: Value::OneOf(|| vec!["text", "markdown"]),
     help: text!("plain text (default) or Markdown", "纯文本（默认）或 Markdown"),
     ..FORMAT
 };
 
-pub const DRAWING_FORMAT: Flag = Flag {
+pub(crate) const DRAWING_FORMAT: Flag = Flag {
     value: Value::OneOf(|| names(&DRAWINGS)),
     help: text!(
         "a flowchart for Markdown (default), a document for draw.io, or a picture",
@@ -191,7 +192,7 @@ pub const DRAWING_FORMAT: Flag = Flag {
     ..FORMAT
 };
 
-pub const VERBOSE: Flag = Flag::new(
+pub(crate) const VERBOSE: Flag = Flag::new(
     "verbose",
     Value::None,
     text!("full report: all evidence, notes, and gaps in the input", "完整报告：全部依据、其他提示、输入中缺少的内容"),
@@ -199,31 +200,31 @@ pub const VERBOSE: Flag = Flag::new(
 )
 .short('v');
 
-pub const QUIET: Flag =
+pub(crate) const QUIET: Flag =
     Flag::new("quiet", Value::None, text!("print only one line for each incident", "每起故障只输出一行"), |it, _| {
         set(&mut it.quiet, true)
     })
     .short('q');
 
-pub const JSON: Flag = Flag::new("json", Value::None, text!("the same as --format json", "等同于 --format json"), |it, _| {
+pub(crate) const JSON: Flag = Flag::new("json", Value::None, text!("the same as --format json", "等同于 --format json"), |it, _| {
     set(&mut it.format, Format::Json)
 });
 
-pub const COLOR: Flag = Flag::new(
+pub(crate) const COLOR: Flag = Flag::new(
     "color",
     Value::OneOf(|| names(&COLORS)),
     text!("colour the text report (default: auto)", "文本报告是否使用颜色（默认：auto）"),
     |it, value| set(&mut it.color, choice(&COLORS, value)?),
 );
 
-pub const FAIL_ON: Flag = Flag::new(
+pub(crate) const FAIL_ON: Flag = Flag::new(
     "fail-on",
     Value::OneOf(|| names(&SEVERITIES)),
     text!("exit with code 3 if the answer has this severity or higher", "有达到该严重程度的问题时，以退出码 3 退出"),
     |it, value| set(&mut it.fail_on, Some(choice(&SEVERITIES, value)?)),
 );
 
-pub const DISMISS: Flag = Flag::new(
+pub(crate) const DISMISS: Flag = Flag::new(
     "dismiss",
     Value::Named(text!("RULE[=REASON]", "规则[=原因]")),
     text!("ignore a rule's findings; --verbose lists them with the reason", "忽略该规则报告的问题；--verbose 会连同原因列出"),
@@ -235,7 +236,7 @@ pub const DISMISS: Flag = Flag::new(
     },
 );
 
-pub const MASK: Flag = Flag::new(
+pub(crate) const MASK: Flag = Flag::new(
     "mask",
     Value::Named(text!("TEXT", "文本")),
     text!(
@@ -248,7 +249,7 @@ pub const MASK: Flag = Flag::new(
     },
 );
 
-pub const HIDE: Flag = Flag::new(
+pub(crate) const HIDE: Flag = Flag::new(
     "hide",
     Value::Named(text!("WHAT", "内容")),
     text!(
@@ -258,14 +259,14 @@ pub const HIDE: Flag = Flag::new(
     |it, value| set(&mut it.hide, hidden(value)?),
 );
 
-pub const REVIEW: Flag = Flag::new(
+pub(crate) const REVIEW: Flag = Flag::new(
     "review",
     Value::None,
     text!("print the text that the link would contain, instead of the link", "不输出链接，而是输出链接将包含的文本"),
     |it, _| set(&mut it.review, true),
 );
 
-pub const SAVE: Flag = Flag::new(
+pub(crate) const SAVE: Flag = Flag::new(
     "save",
     Value::File,
     text!(
@@ -278,14 +279,14 @@ pub const SAVE: Flag = Flag::new(
     },
 );
 
-pub const OPEN: Flag = Flag::new(
+pub(crate) const OPEN: Flag = Flag::new(
     "open",
     Value::None,
     text!("open the page with all of the input in a browser; not for sharing", "在浏览器中打开包含全部输入的页面；不可用于分享"),
     |it, _| set(&mut it.open, true),
 );
 
-pub const NAMESPACE: Flag = Flag::new(
+pub(crate) const NAMESPACE: Flag = Flag::new(
     "namespace",
     Value::Named(text!("NAME", "名称")),
     text!("collect this namespace, and cluster-scoped objects such as nodes", "收集该命名空间，以及节点等集群级对象"),
@@ -293,7 +294,7 @@ pub const NAMESPACE: Flag = Flag::new(
 )
 .short('n');
 
-pub const ONLY_NAMESPACE: Flag = Flag {
+pub(crate) const ONLY_NAMESPACE: Flag = Flag {
     help: text!("hide the incidents that concern only other namespaces", "隐藏只涉及其他命名空间的故障"),
     apply: |it, value| set(&mut it.only_namespace, Some(namespace_name(value)?)),
     ..NAMESPACE
@@ -303,13 +304,13 @@ fn namespace_name(value: &OsStr) -> Result<String, Phrase> {
     value.to_str().filter(|name| is_name(name)).map(str::to_owned).ok_or_else(|| phrase!("the name of a namespace", "命名空间的名称"))
 }
 
-pub const ALL_NAMESPACES: Flag =
+pub(crate) const ALL_NAMESPACES: Flag =
     Flag::new("all-namespaces", Value::None, text!("collect all namespaces", "收集所有命名空间"), |it, _| {
         set(&mut it.all_namespaces, true)
     })
     .short('A');
 
-pub const TIMEOUT: Flag = Flag::new(
+pub(crate) const TIMEOUT: Flag = Flag::new(
     "timeout",
     Value::Named(text!("SECONDS", "秒数")),
     text!("stop each kubectl command after this time (default: 60)", "每条 kubectl 命令的时限（默认：60）"),
@@ -323,24 +324,24 @@ pub const TIMEOUT: Flag = Flag::new(
     },
 );
 
-pub const VIEW: Flag = Flag::new(
+pub(crate) const VIEW: Flag = Flag::new(
     "view",
     Value::OneOf(|| names(&VIEWS)),
     text!("the diagram to draw (default: architecture)", "要画的视图（默认：architecture）"),
     |it, value| set(&mut it.view, choice(&VIEWS, value)?),
 );
 
-pub const SET: Flag = Flag::new(
+pub(crate) const SET: Flag = Flag::new(
     "set",
     Value::Named(text!("NUMBER", "编号")),
     text!("choose a question set; the same number always gives the same questions", "另一组练习题；编号相同，题目就相同"),
     |it, value| set(&mut it.set, value.to_str().and_then(|it| it.parse().ok()).ok_or_else(|| phrase!("a number", "一个数字"))?),
 );
 
-pub const KEY: Flag =
+pub(crate) const KEY: Flag =
     Flag::new("key", Value::None, text!("include the answers in the worksheet", "练习题附答案"), |it, _| set(&mut it.key, true));
 
-pub const IF: Flag = Flag::new(
+pub(crate) const IF: Flag = Flag::new(
     "if",
     Value::Named(text!("FAILURE", "故障")),
     text!("what fails; separate simultaneous failures with commas", "什么发生故障；用逗号分隔多个，它们同时发生"),
@@ -350,7 +351,7 @@ pub const IF: Flag = Flag::new(
     },
 );
 
-pub fn set<T>(field: &mut T, value: T) -> Result<(), Phrase> {
+pub(crate) fn set<T>(field: &mut T, value: T) -> Result<(), Phrase> {
     *field = value;
     Ok(())
 }
@@ -365,7 +366,7 @@ fn choice<T: Copy>(choices: &[(&'static str, T)], given: &OsStr) -> Result<T, Ph
 }
 
 /// An empty value usually comes from an unset shell variable.
-pub fn not_empty(value: &OsStr) -> Result<&OsStr, Phrase> {
+pub(crate) fn not_empty(value: &OsStr) -> Result<&OsStr, Phrase> {
     if value.to_string_lossy().trim().is_empty() { Err(phrase!("a non-empty value", "非空的文本")) } else { Ok(value) }
 }
 

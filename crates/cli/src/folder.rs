@@ -9,7 +9,7 @@ const MAX_THREADS: usize = 4;
 /// Fewer folders take less time to list than a thread takes to start.
 const MIN_FOLDERS_PER_THREAD: usize = 16;
 
-pub struct Entry {
+pub(crate) struct Entry {
     /// Its path from the folder that the user gave, including that folder.
     pub name: String,
     pub path: PathBuf,
@@ -19,7 +19,7 @@ pub struct Entry {
 }
 
 /// The files behind a path, sorted by name, without links to folders, which may form a loop.
-pub fn files(path: &Path) -> io::Result<Vec<Entry>> {
+pub(crate) fn files(path: &Path) -> io::Result<Vec<Entry>> {
     let is_folder = fs::metadata(path)?.is_dir();
     // `.` and `..` have no name of their own.
     let named = if path.file_name().is_some() { path.to_owned() } else { fs::canonicalize(path)? };

@@ -4,7 +4,7 @@ use encoding_rs::{CoderResult, Decoder, GB18030};
 use porthole_read::ingest::decode::Gb18030;
 
 /// A decoder of GB18030.
-pub fn decoder() -> Box<dyn Gb18030> {
+pub(crate) fn decoder() -> Box<dyn Gb18030> {
     Box::new(StreamDecoder(GB18030.new_decoder_without_bom_handling()))
 }
 

@@ -7,7 +7,7 @@ use porthole_export::wrap::{columns, wrap};
 use crate::commands::{COMMANDS, Command, Operands};
 use crate::flags::{COMMON, Flag, VERSION, Value};
 
-pub const SUMMARY: Text = text!("diagnose a Kubernetes cluster from its kubectl output", "根据 kubectl 的输出诊断 Kubernetes 集群");
+pub(crate) const SUMMARY: Text = text!("diagnose a Kubernetes cluster from its kubectl output", "根据 kubectl 的输出诊断 Kubernetes 集群");
 const ABOUT: Text = text!(
     "Porthole explains what is wrong with a Kubernetes cluster from its kubectl output alone. Only the collect command contacts a \
     cluster, through your own kubectl and read-only. No command sends data anywhere else.",
@@ -28,7 +28,7 @@ const VARIABLES: [(&str, Text); 4] = [
 /// A longer term gets a line of its own above its description.
 const MAX_TERM_COLUMNS: usize = 32;
 
-pub enum Section {
+pub(crate) enum Section {
     Paragraph(&'static str),
     /// A title, and lines that are never wrapped.
     Lines(&'static str, Vec<String>),
@@ -37,7 +37,7 @@ pub enum Section {
 }
 
 /// The help of the whole program.
-pub fn general(program: &str, lang: Lang) -> Vec<Section> {
+pub(crate) fn general(program: &str, lang: Lang) -> Vec<Section> {
     let usage = [text!("COMMAND [OPTIONS] ...", "命令 [选项] ..."), text!("[OPTIONS] PATH...", "[选项] 路径...")];
     let examples = ["porthole collect --open", "kubectl get pods -A -o wide | porthole", "porthole dump.tar.gz", "porthole help diagnose"];
     vec![
@@ -51,7 +51,7 @@ pub fn general(program: &str, lang: Lang) -> Vec<Section> {
 }
 
 /// The help of one command.
-pub fn of_command(command: &Command, program: &str, lang: Lang) -> Vec<Section> {
+pub(crate) fn of_command(command: &Command, program: &str, lang: Lang) -> Vec<Section> {
     let operands = match command.operands {
         Operands::None => "",
         Operands::Paths(name) | Operands::Named(name) | Operands::OneOf(name, _) => name.get(lang),
@@ -85,7 +85,7 @@ fn options<'a>(flags: impl Iterator<Item = &'a Flag>, lang: Lang) -> Section {
 }
 
 /// Lays out the help for a terminal.
-pub fn render(sections: &[Section], lang: Lang, width: usize) -> String {
+pub(crate) fn render(sections: &[Section], lang: Lang, width: usize) -> String {
     let heading = |title: &str| format!("{title}{}", if lang == Lang::Zh { "：" } else { ":" });
     let lines = |section: &Section| match section {
         Section::Paragraph(text) => wrap(text, width),

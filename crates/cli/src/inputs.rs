@@ -14,7 +14,7 @@ use crate::folder::{Entry, files};
 use crate::origins::{Files, stdin};
 
 /// One input.
-pub struct Input {
+pub(crate) struct Input {
     /// A name that no other input has.
     pub name: String,
     /// Its content.
@@ -25,7 +25,7 @@ pub struct Input {
 
 impl Input {
     /// Its first bytes, at most `max_len`.
-    pub fn bytes(&self, max_len: u64) -> Result<Vec<u8>, Phrase> {
+    pub(crate) fn bytes(&self, max_len: u64) -> Result<Vec<u8>, Phrase> {
         let mut bytes = vec![0; usize::try_from(self.origin.size().min(max_len)).unwrap_or_default()];
         let mut filled = 0;
         while let Some(rest) = bytes.get_mut(filled..).filter(|rest| !rest.is_empty()) {
@@ -39,7 +39,7 @@ impl Input {
 }
 
 /// Reads files, folders with everything below them, links, and standard input (`-`), in the given order.
-pub fn read(paths: &[PathBuf]) -> Result<Vec<Input>, Phrase> {
+pub(crate) fn read(paths: &[PathBuf]) -> Result<Vec<Input>, Phrase> {
     let mut names = BTreeSet::new();
     let mut inputs = Vec::new();
     let on_disk = Files::default();

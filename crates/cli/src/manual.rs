@@ -6,7 +6,7 @@ use porthole_base::text;
 use crate::commands::COMMANDS;
 use crate::help::{self, SUMMARY, Section};
 
-pub fn manual(lang: Lang) -> String {
+pub(crate) fn manual(lang: Lang) -> String {
     let mut page = format!(".TH PORTHOLE 1 \"\" \"porthole {}\"\n.nh\n.ad l\n", env!("CARGO_PKG_VERSION"));
     page += &format!(".SH {}\nporthole \\- {}\n", text!("NAME", "名称").get(lang), escape(SUMMARY.get(lang)));
     page += &format!(".SH {}\n", text!("DESCRIPTION", "描述").get(lang));

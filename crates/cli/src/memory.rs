@@ -7,7 +7,7 @@ use std::path::Path;
 const DEFAULT_BYTES: u64 = 2 << 30;
 
 /// The limit for what is read: 1300 MiB of every 2 GiB. The diagnosis and the output need the rest.
-pub fn for_reading(chosen: Option<u64>) -> usize {
+pub(crate) fn for_reading(chosen: Option<u64>) -> usize {
     let bytes = chosen.or_else(allowed).unwrap_or(DEFAULT_BYTES);
     usize::try_from(bytes / 2048 * 1300).unwrap_or(usize::MAX)
 }

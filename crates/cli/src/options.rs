@@ -17,7 +17,7 @@ use porthole_share::outgoing::contents::Scope;
 /// A field is named after the option that sets it; see `flags.rs`.
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 #[derive(Clone, Debug, Default)]
-pub struct Options {
+pub(crate) struct Options {
     /// Whether the program was started as `kubectl porthole`.
     pub is_plugin: bool,
     /// The name of the command.
@@ -72,7 +72,7 @@ pub struct Options {
 
 /// The output format of a drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Drawing {
+pub(crate) enum Drawing {
     #[default]
     Mermaid,
     Drawio,
@@ -81,7 +81,7 @@ pub enum Drawing {
 
 /// The output format of a report.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Format {
+pub(crate) enum Format {
     #[default]
     Text,
     Markdown,
@@ -91,12 +91,12 @@ pub enum Format {
 
 impl Options {
     /// What the user types to start the program.
-    pub fn program(&self) -> &'static str {
+    pub(crate) fn program(&self) -> &'static str {
         if self.is_plugin { "kubectl porthole" } else { "porthole" }
     }
 
     /// The words after the first `skipped`, as at least one path.
-    pub fn paths(&self, skipped: usize) -> Result<Vec<PathBuf>, Phrase> {
+    pub(crate) fn paths(&self, skipped: usize) -> Result<Vec<PathBuf>, Phrase> {
         if self.words.len() <= skipped {
             return Err(self.usage_error(&phrase!(
                 "{command} requires a file, a folder, or - for standard input",
@@ -108,7 +108,7 @@ impl Options {
     }
 
     /// A problem with the arguments, followed by the command that shows the help.
-    pub fn usage_error(&self, problem: &Phrase) -> Phrase {
+    pub(crate) fn usage_error(&self, problem: &Phrase) -> Phrase {
         let help = [self.program(), "help", self.command].join(" ");
         phrase!("{problem}; see: {help}", "{problem}；参见：{help}", problem = problem.clone(), help = help.trim_end())
     }

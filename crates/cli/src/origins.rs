@@ -17,18 +17,18 @@ const BLOCK: usize = 1 << 20;
 
 /// Opens files so that only the one that was read last stays open: a folder may have more files than a process may open.
 #[derive(Clone, Default)]
-pub struct Files {
+pub(crate) struct Files {
     current: Rc<RefCell<Option<(PathBuf, fs::File)>>>,
 }
 
 impl Files {
     /// A file that is known to be readable. An empty one is never opened.
-    pub fn with_size(&self, path: &Path, size: u64) -> Box<dyn Origin> {
+    pub(crate) fn with_size(&self, path: &Path, size: u64) -> Box<dyn Origin> {
         if size == 0 { Box::new(Vec::new()) } else { Box::new(OnDisk { files: self.clone(), path: path.to_owned(), size }) }
     }
 
     /// Checks that a file can be read. What has no known size, such as a pipe or `<(kubectl …)`, is read into memory.
-    pub fn open(&self, path: &Path) -> io::Result<Box<dyn Origin>> {
+    pub(crate) fn open(&self, path: &Path) -> io::Result<Box<dyn Origin>> {
         let mut file = fs::File::open(path)?;
         let metadata = file.metadata()?;
         if metadata.is_file() && metadata.len() > 0 {
@@ -40,7 +40,7 @@ impl Files {
 }
 
 /// Reads standard input into memory.
-pub fn stdin() -> io::Result<Box<dyn Origin>> {
+pub(crate) fn stdin() -> io::Result<Box<dyn Origin>> {
     Ok(Box::new(Piped::read(&mut io::stdin().lock(), io::stdin().is_terminal())?))
 }
 

@@ -23,17 +23,17 @@ const DEFAULT_WIDTH: usize = 100;
 const SCREEN_ROWS: usize = 24;
 
 /// The columns to wrap text at.
-pub fn width() -> usize {
+pub(crate) fn width() -> usize {
     screen_width().unwrap_or(DEFAULT_WIDTH)
 }
 
 /// Lays out blocks for standard output. In a file or a pipe, quoted lines stay whole, so that they can be searched for.
-pub fn pieces(blocks: &[Block], lang: Lang) -> Vec<Piece> {
+pub(crate) fn pieces(blocks: &[Block], lang: Lang) -> Vec<Piece> {
     screen_width().map_or_else(|| text(blocks, lang, DEFAULT_WIDTH), |width| screen_text(blocks, lang, width))
 }
 
 /// Prints blocks as text or Markdown.
-pub fn print_blocks(blocks: &[Block], options: &Options) -> Result<(), Phrase> {
+pub(crate) fn print_blocks(blocks: &[Block], options: &Options) -> Result<(), Phrase> {
     match options.format {
         Format::Text => print_pieces(&pieces(blocks, options.lang), options.color),
         Format::Markdown | Format::Assistant => print(&markdown(blocks, options.lang)),
@@ -42,7 +42,7 @@ pub fn print_blocks(blocks: &[Block], options: &Options) -> Result<(), Phrase> {
 }
 
 /// Prints a report as text, and what `--verbose` would add. If the report is longer than a screen, its verdict is repeated at the end.
-pub fn print_report_text(blocks: &[Block], more: &Phrase, verdict: &str, options: &Options) -> Result<(), Phrase> {
+pub(crate) fn print_report_text(blocks: &[Block], more: &Phrase, verdict: &str, options: &Options) -> Result<(), Phrase> {
     let paragraph = |tone: Tone, text: &str| Piece { tone, text: format!("\n{}\n", wrap(text, width()).join("\n")) };
     let mut pieces = pieces(blocks, options.lang);
     if !more.en.is_empty() {
@@ -57,17 +57,17 @@ pub fn print_report_text(blocks: &[Block], more: &Phrase, verdict: &str, options
     print_pieces(&pieces, options.color)
 }
 
-pub fn print_json(value: &impl serde::Serialize) -> Result<(), Phrase> {
+pub(crate) fn print_json(value: &impl serde::Serialize) -> Result<(), Phrase> {
     print(&json_text(value).map_err(|error| Phrase::untranslated(error.to_string()))?)
 }
 
-pub fn print_pieces(pieces: &[Piece], color: ColorChoice) -> Result<(), Phrase> {
+pub(crate) fn print_pieces(pieces: &[Piece], color: ColorChoice) -> Result<(), Phrase> {
     let pieces: Vec<Piece> = pieces.iter().map(|it| Piece { tone: it.tone, text: reveal_for_page(&it.text) }).collect();
     write(&paint(&pieces), if color == ColorChoice::Auto { AutoStream::choice(&io::stdout()) } else { color })
 }
 
 /// Prints text without colours.
-pub fn print(page: &str) -> Result<(), Phrase> {
+pub(crate) fn print(page: &str) -> Result<(), Phrase> {
     write(&reveal_for_page(page), ColorChoice::Never)
 }
 
@@ -84,17 +84,17 @@ fn write(page: &str, color: ColorChoice) -> Result<(), Phrase> {
 }
 
 /// Writes a message to standard error.
-pub fn notice(message: &Phrase, lang: Lang) {
+pub(crate) fn notice(message: &Phrase, lang: Lang) {
     log(&format!("porthole: {}", message.get(lang)));
 }
 
 /// Writes a line to standard error.
-pub fn log(line: &str) {
+pub(crate) fn log(line: &str) {
     log_part(&[line, "\n"].concat());
 }
 
 /// Writes text to standard error, without ending the line.
-pub fn log_part(text: &str) {
+pub(crate) fn log_part(text: &str) {
     progress::erase();
     // If standard error is closed, there is nowhere left to report to.
     let _ = io::stderr().write_all(reveal_for_page(text).as_bytes());

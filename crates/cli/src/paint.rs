@@ -7,7 +7,7 @@ use porthole_diagnose::result::finding::Severity;
 use porthole_export::text::{Piece, Tone};
 
 /// Joins pieces into one text with ANSI codes.
-pub fn paint(pieces: &[Piece]) -> String {
+pub(crate) fn paint(pieces: &[Piece]) -> String {
     let mut page = String::new();
     for piece in pieces {
         let style = style(piece.tone);

@@ -33,12 +33,12 @@ thread_local! {
 }
 
 /// Starts the delay after which progress is shown.
-pub fn start(lang: Lang) {
+pub(crate) fn start(lang: Lang) {
     LINE.set(io::stderr().is_terminal().then(|| Line { lang, due: now() + DELAY, columns: 0 }));
 }
 
 /// Shows the progress of a session whenever it reads.
-pub fn watch(session: &mut Session) {
+pub(crate) fn watch(session: &mut Session) {
     session.on_progress(Box::new(|read, total| {
         let percent = read.saturating_mul(100) / total.max(1);
         let (read, total) = (megabytes(read), megabytes(total));
@@ -54,12 +54,12 @@ pub fn watch(session: &mut Session) {
 }
 
 /// Shows how many bytes a pipe has delivered.
-pub fn received(bytes: u64) {
+pub(crate) fn received(bytes: u64) {
     draw(&phrase!("Receiving: {n} MB", "正在接收：{n} MB", n = megabytes(bytes)));
 }
 
 /// Removes the line, if it is shown.
-pub fn erase() {
+pub(crate) fn erase() {
     if let Some(line) = LINE.get().filter(|it| it.columns > 0) {
         write(&format!("\r{}\r", " ".repeat(line.columns)));
         LINE.set(Some(Line { columns: 0, ..line }));
@@ -67,11 +67,11 @@ pub fn erase() {
 }
 
 /// Whether [`draw`] would show a line now.
-pub fn is_due() -> bool {
+pub(crate) fn is_due() -> bool {
     LINE.get().is_some_and(|it| now() >= it.due)
 }
 
-pub fn draw(text: &Phrase) {
+pub(crate) fn draw(text: &Phrase) {
     let Some(line) = LINE.get().filter(|_| is_due()) else { return };
     // A carriage return cannot erase a line that has wrapped.
     let room = error_width().map_or(usize::MAX, |columns| columns.saturating_sub(1));
@@ -90,6 +90,6 @@ fn megabytes(bytes: u64) -> String {
 }
 
 #[expect(clippy::disallowed_methods, reason = "the clock is for progress and time limits, never for a diagnosis")]
-pub fn now() -> Instant {
+pub(crate) fn now() -> Instant {
     Instant::now()
 }

@@ -35,7 +35,7 @@ use crate::typos::{nearest, with_suggestion};
 use crate::{FAILED, FOUND, NOT_KUBECTL, save, share};
 
 /// Analyses a session, prints the report and writes the files of `--save` and `--open`.
-pub fn print_report(mut session: Session, options: &Options) -> Result<u8, Phrase> {
+pub(crate) fn print_report(mut session: Session, options: &Options) -> Result<u8, Phrase> {
     session.dismiss(options.dismissals.clone());
     let mut report = analyze_masked(&mut session, options);
     let namespace = options.only_namespace.as_deref().filter(|_| report.understood());
@@ -175,7 +175,7 @@ fn print_headlines(report: &Report, options: &Options) -> Result<(), Phrase> {
 }
 
 /// Refuses a `--dismiss` value that is not a rule id.
-pub fn check_dismissals(options: &Options) -> Result<(), Phrase> {
+pub(crate) fn check_dismissals(options: &Options) -> Result<(), Phrase> {
     let ids = || RULES.iter().map(|rule| rule.id);
     let Some(unknown) = options.dismissals.iter().find(|it| ids().all(|id| id != it.rule) && entry(&it.rule).is_none()) else {
         return Ok(());
@@ -189,7 +189,7 @@ pub fn check_dismissals(options: &Options) -> Result<(), Phrase> {
 }
 
 /// The exit code for the answer that is printed.
-pub fn exit_code(report: &Report, fail_on: Option<Severity>) -> u8 {
+pub(crate) fn exit_code(report: &Report, fail_on: Option<Severity>) -> u8 {
     if !report.understood() {
         return NOT_KUBECTL;
     }

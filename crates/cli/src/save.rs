@@ -22,14 +22,14 @@ use crate::share;
 
 /// What a file contains, by its extension.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Content {
+pub(crate) enum Content {
     Page,
     Shared,
     Text,
 }
 
 impl Content {
-    pub fn of(path: &Path) -> Self {
+    pub(crate) fn of(path: &Path) -> Self {
         match path.extension().map(|it| it.to_string_lossy().to_lowercase()).as_deref() {
             Some("html" | "htm") => Self::Page,
             Some("porthole") => Self::Shared,
@@ -39,7 +39,7 @@ impl Content {
 }
 
 /// Refuses files that cannot be written, before any time is spent on the input.
-pub fn check(options: &Options) -> Result<(), Phrase> {
+pub(crate) fn check(options: &Options) -> Result<(), Phrase> {
     for path in &options.saves {
         if path.is_dir() || path.parent().is_some_and(|folder| !folder.as_os_str().is_empty() && !folder.is_dir()) {
             return Err(phrase!(
@@ -60,7 +60,7 @@ pub fn check(options: &Options) -> Result<(), Phrase> {
 }
 
 /// Like [`check`], for the commands that read files. Several files joined into one text would lose what their names show.
-pub fn check_shared(options: &Options) -> Result<(), Phrase> {
+pub(crate) fn check_shared(options: &Options) -> Result<(), Phrase> {
     if options.saves.iter().any(|path| Content::of(path) == Content::Text) {
         let problem = phrase!("--save expects a name that ends in .html or .porthole", "--save 的文件名须以 .html 或 .porthole 结尾");
         return Err(options.usage_error(&problem));
@@ -69,7 +69,7 @@ pub fn check_shared(options: &Options) -> Result<(), Phrase> {
 }
 
 /// Writes the files of `--save`. `--open` opens the saved page, or else a page of its own.
-pub fn write(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
+pub(crate) fn write(session: &Session, report: &Report, options: &Options) -> Result<(), Phrase> {
     let (texts, shared): (Vec<_>, Vec<_>) = options.saves.iter().partition(|path| Content::of(path) == Content::Text);
     for path in texts {
         write_file(path, session.masked_texts().concat().as_bytes())?;

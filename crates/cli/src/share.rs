@@ -16,7 +16,7 @@ use crate::options::{Format, Options};
 use crate::output::{log_part, notice};
 
 /// The payload of a link or a file. Prints its quotes, and each thing that its recipient will not see.
-pub fn payload(session: &Session, report: &Report, options: &Options, is_link: bool) -> Result<Payload, Phrase> {
+pub(crate) fn payload(session: &Session, report: &Report, options: &Options, is_link: bool) -> Result<Payload, Phrase> {
     let scope = if is_link && options.scope == Scope::Needed { Scope::of_link(report) } else { options.scope };
     let whole = outgoing(session, report, &Contents { scope, namespace: options.only_namespace.clone(), around: Vec::new() })?;
     let link = if is_link { whole.for_link() } else { None };
@@ -42,17 +42,17 @@ pub fn payload(session: &Session, report: &Report, options: &Options, is_link: b
 }
 
 /// What a command's output is made from, if its format is meant for others.
-pub fn for_format(session: &Session, report: &Report, options: &Options) -> Result<Option<Outgoing>, Phrase> {
+pub(crate) fn for_format(session: &Session, report: &Report, options: &Options) -> Result<Option<Outgoing>, Phrase> {
     is_for_others(options).then(|| outgoing(session, report, &Contents::default())).transpose()
 }
 
 /// Text and JSON are for the user's own terminal and programs.
-pub fn is_for_others(options: &Options) -> bool {
+pub(crate) fn is_for_others(options: &Options) -> bool {
     matches!(options.format, Format::Markdown | Format::Assistant) && options.scope != Scope::Everything
 }
 
 /// Refuses to share an input that would exhaust the memory.
-pub fn outgoing(session: &Session, report: &Report, contents: &Contents) -> Result<Outgoing, Phrase> {
+pub(crate) fn outgoing(session: &Session, report: &Report, contents: &Contents) -> Result<Outgoing, Phrase> {
     if session.has_room_for_sharing() {
         return Ok(Outgoing::new(session, report, contents));
     }
@@ -62,7 +62,7 @@ pub fn outgoing(session: &Session, report: &Report, contents: &Contents) -> Resu
     ))
 }
 
-pub fn print_quotes(facts: &Phrase, quotes: &[Quote], lang: Lang) {
+pub(crate) fn print_quotes(facts: &Phrase, quotes: &[Quote], lang: Lang) {
     if quotes.is_empty() {
         return notice(&phrase!("{facts}, and no other text.", "{facts}，没有其他文本。", facts = facts.clone()), lang);
     }

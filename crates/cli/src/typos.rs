@@ -7,7 +7,7 @@ use porthole_base::phrase;
 const MAX_LEN: usize = 80;
 
 /// The most similar name, if it differs in at most a third of the letters or starts with the typed text. Case and punctuation are ignored.
-pub fn nearest<'a>(typed: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub(crate) fn nearest<'a>(typed: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let letters = |text: &str| text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect::<String>();
     let typed = Some(letters(typed)).filter(|it| (1..=MAX_LEN).contains(&it.len()))?;
     let allowed = (typed.chars().count() + 1) / 3;
@@ -20,7 +20,7 @@ pub fn nearest<'a>(typed: &str, names: impl IntoIterator<Item = &'a str>) -> Opt
 }
 
 /// A problem, followed by the suggestion if there is one.
-pub fn with_suggestion(problem: Phrase, suggestion: Option<&str>) -> Phrase {
+pub(crate) fn with_suggestion(problem: Phrase, suggestion: Option<&str>) -> Phrase {
     match suggestion {
         Some(name) => phrase!("{problem} (did you mean {name}?)", "{problem}（是不是 {name}？）", problem = problem, name = name),
         None => problem,

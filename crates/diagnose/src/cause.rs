@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Default, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_field_names, reason = "the fields are the keys of the file")]
-pub struct Causes {
+pub(crate) struct Causes {
     /// The fixes that the list replaces: the id of an entry, or `RULE_FILE.KEY`. The build resolves each to its English template.
     pub replaces: Vec<String>,
     /// The rule whose incidents list these causes beside its own fix.
@@ -20,7 +20,7 @@ pub struct Causes {
 #[derive(Debug, Default, Deserialize, Serialize)]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_field_names, reason = "the fields are the keys of the file")]
-pub struct Cause {
+pub(crate) struct Cause {
     /// The name by which a rule can rule it out.
     pub(crate) id: String,
     /// It is listed only if all of these are true.

@@ -1,4 +1,4 @@
-//! Runs the rules on a [`Cluster`](porthole_model::cluster::Cluster), and joins their findings into ranked incidents.
+//! Runs the rules on a [`Cluster`], and joins their findings into ranked incidents.
 //!
 //! It must not know the parsers or the layout. Start reading at [`diagnose`], and then at one rule in `rules/`. Each stage is a module,
 //! which documents its thresholds. It imports only earlier stages and the shared modules beside them.

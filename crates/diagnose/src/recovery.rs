@@ -1,8 +1,15 @@
 //! An incident is over when what failed works again.
 //!
 //! The model keeps a few earlier states of a transcript. Each is diagnosed in turn, and the incidents that were found so far are tested
-//! against the outputs that followed them. `failure` has the table of what resolves each kind of failure, and [`decision`]
-//! the table of states.
+//! against the outputs that followed them. The verdict, the page's message after a paste, `diff` and the drills all use that `Outcome`.
+//!
+//! | Module | Has |
+//! |---|---|
+//! | `failure` | For each kind of failure, the command that checks the repair and the test that reads its output, so that the two agree |
+//! | `review` | The other signs in a transcript, such as a restart or a changed object |
+//! | `decision` | The one function that turns tests and signs into an `Outcome` |
+//! | `gate` | The conditions that every proof must meet: the same place, the same test and no relapse |
+//! | `outdated` | What only the outputs before a repair show. It is set aside after the stage `gate` |
 
 pub(super) mod changed;
 pub(super) mod check;

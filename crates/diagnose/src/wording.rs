@@ -37,7 +37,7 @@ pub(crate) use say;
 const NAME_SLOTS: [&str; 7] = ["name", "node", "pod", "workload", "host", "which", "who"];
 
 /// The values of a template, by slot.
-pub type Values = Vec<(&'static str, Wording)>;
+pub(crate) type Values = Vec<(&'static str, Wording)>;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Wording {

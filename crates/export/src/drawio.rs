@@ -81,11 +81,11 @@ fn style(part: &Part, holds: bool) -> String {
         (Shape::Client, _) => ("#14213d", "#14213d", "#eef3fc", ""),
         (Shape::Section, _) => ("none", "none", "#4d5b76", ""),
         (_, Look::Broken) if !holds => ("#fff0eb", "#b3300f", "#b3300f", ""),
-        (_, Look::Look) if !holds => ("#fff8e8", "#945200", "#14213d", ""),
+        (_, Look::Attention) if !holds => ("#fff8e8", "#945200", "#14213d", ""),
         (_, Look::Absent) => ("#fff0eb", "#b3300f", "#b3300f", "dashed=1;"),
         (_, Look::Unknown) => ("#f3f5f9", "#56637c", "#56637c", "dashed=1;dashPattern=1 3;"),
         (_, Look::Broken) => ("#eef2f9", "#b3300f", "#14213d", ""),
-        (_, Look::Look) => ("#eef2f9", "#dda73f", "#14213d", ""),
+        (_, Look::Attention) => ("#eef2f9", "#dda73f", "#14213d", ""),
         (_, Look::Ok) if holds => ("#eef2f9", "#d5deeb", "#14213d", ""),
         (_, Look::Ok) => ("#ffffff", "#c3cfe0", "#14213d", ""),
     };

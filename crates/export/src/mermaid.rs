@@ -57,7 +57,7 @@ impl Chart<'_> {
         }
         self.text += CLASSES;
         for (class, of) in
-            [("ok", Look::Ok), ("look", Look::Look), ("broken", Look::Broken), ("absent", Look::Absent), ("unknown", Look::Unknown)]
+            [("ok", Look::Ok), ("look", Look::Attention), ("broken", Look::Broken), ("absent", Look::Absent), ("unknown", Look::Unknown)]
         {
             let with: Vec<String> = parts
                 .iter()

@@ -5,7 +5,7 @@ use porthole_base::phrase;
 use porthole_layout::scene::{Caption, Drawn, Face, Format, Health, Part, Scene, Shape};
 
 /// Renders a caption as text.
-pub type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;
+pub(crate) type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;
 
 /// The parts of a scene as a tree.
 pub(crate) struct Outline<'a> {
@@ -77,7 +77,7 @@ pub(crate) enum Look {
     /// Healthy.
     Ok,
     /// Needs attention.
-    Look,
+    Attention,
     /// Broken.
     Broken,
     /// Missing.
@@ -92,7 +92,7 @@ pub(crate) fn shape_look(part: &Part) -> Look {
         (Drawn::Absent, _) => Look::Absent,
         (Drawn::NotShown, _) | (_, Health::Unknown) => Look::Unknown,
         (_, Health::Broken) => Look::Broken,
-        (_, Health::Look) => Look::Look,
+        (_, Health::Look) => Look::Attention,
         (_, Health::Ok) => Look::Ok,
     }
 }

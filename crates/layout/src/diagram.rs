@@ -126,7 +126,7 @@ pub(crate) fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     draw(report, &detailed_request(report, request))
 }
 
-/// The request that [`layout`] draws.
+/// The request that `layout` draws.
 pub fn detailed_request(report: &Report, request: &LayoutRequest) -> DiagramRequest {
     let opened = match request.picture {
         Picture::Nodes => vec![Level::Nodes.chip(), machines::all_nodes(), node_groups::chip(request.grouping)],

@@ -1,4 +1,4 @@
-//! Turns a [`Report`](porthole_session::report::Report) into a [`Scene`](scene::Scene), and into the rows of tables. The same report and
+//! Turns a [`Report`] into a [`Scene`], and into the rows of tables. The same report and
 //! request always give the same picture.
 //!
 //! It must not know colours, fonts or the page, and it does not interpret messages: a card's words come from its finding. Start reading at

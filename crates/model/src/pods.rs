@@ -7,7 +7,7 @@ use crate::object_ref::ObjectRef;
 use crate::pod::Pod;
 
 /// Pods sorted by their ids, which are the keys.
-pub type Pods = Entries<Box<Pod>>;
+pub(crate) type Pods = Entries<Box<Pod>>;
 
 impl Entry for Box<Pod> {
     type Key = ObjectRef;

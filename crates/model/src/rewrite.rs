@@ -10,7 +10,7 @@ use crate::pod::Pod;
 use crate::spec::{Content, Node};
 
 /// Gives the new text of a message or a value on a line; borrowed if it stays.
-pub type Rewrite<'r> = &'r dyn Fn(Span, &str) -> Cow<'_, str>;
+pub(crate) type Rewrite<'r> = &'r dyn Fn(Span, &str) -> Cow<'_, str>;
 
 impl Cluster {
     /// The names of its objects, namespaces, kinds, containers and images. Masking one would break the references between objects.

@@ -4,8 +4,11 @@ use std::cell::RefCell;
 use std::io;
 use std::rc::Rc;
 
+use porthole_base::span::SourceId;
 use porthole_model::build::budget::Resource;
 use porthole_read::ingest::bundle::bundle;
+use porthole_read::ingest::unpack::Limits;
+use porthole_read::ingest::window::Window;
 
 use super::*;
 

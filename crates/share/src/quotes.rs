@@ -1,4 +1,4 @@
-//! Finds the quotes in a shared text: every piece that is not a [fact](super::facts).
+//! Finds the quotes in a shared text: every piece that is not a fact.
 //!
 //! The list is read from the finished text, so it is complete however that text was made.
 

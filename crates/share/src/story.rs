@@ -13,7 +13,7 @@ use porthole_session::report::Report;
 use porthole_session::report::outputs::Outputs;
 
 /// Further sentences that a report must give.
-pub type Sentences<'a> = dyn Fn(&Report) -> Vec<String> + 'a;
+pub(crate) type Sentences<'a> = dyn Fn(&Report) -> Vec<String> + 'a;
 
 /// Whether an excerpt reports the same faults as its input, and no all-clear that the input lacks.
 pub(super) fn has_same_faults(excerpt: &Diagnosis, input: &Diagnosis) -> bool {

@@ -43,7 +43,7 @@ pub(crate) fn assemble(parts: &Parts, variant: Variant) -> io::Result<String> {
 }
 
 /// Replaces a marker, which must occur exactly once.
-pub fn fill(text: &str, place: &str, content: &str) -> io::Result<String> {
+pub(crate) fn fill(text: &str, place: &str, content: &str) -> io::Result<String> {
     match text.matches(place).count() {
         1 => Ok(text.replace(place, content)),
         n => Err(io::Error::other(format!("{place} is there {n} times, expected once"))),

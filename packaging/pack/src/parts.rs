@@ -16,7 +16,7 @@ pub(crate) const MODULE: &str = "page_bg.wasm";
 
 /// Everything that goes into the page.
 #[derive(Debug)]
-pub struct Parts {
+pub(crate) struct Parts {
     /// `index.html` as Trunk staged it, with the `<!-- pack:… -->` markers and without the reload script.
     pub template: String,
     /// The reload script, if `trunk serve` added one.
@@ -47,7 +47,7 @@ pub struct Parts {
 
 impl Parts {
     /// Reads the parts from the project and from Trunk's staging folder.
-    pub fn read(project: &Path, staging: &Path, compress: bool) -> io::Result<Self> {
+    pub(crate) fn read(project: &Path, staging: &Path, compress: bool) -> io::Result<Self> {
         let (template, reloader) = split_reloader(&text(&staging.join("index.html"))?);
         let boot = BOOT_SCRIPTS.iter().map(|name| text(&project.join(format!("packaging/boot/{name}.js"))));
         Ok(Self {
@@ -78,7 +78,7 @@ fn split_reloader(html: &str) -> (String, Option<String>) {
 }
 
 /// Reads a text file. The error names the file.
-pub fn text(path: &Path) -> io::Result<String> {
+pub(crate) fn text(path: &Path) -> io::Result<String> {
     fs::read_to_string(path).map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", path.display())))
 }
 

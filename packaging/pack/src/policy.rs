@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 
 /// How the page is distributed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Variant {
+pub(crate) enum Variant {
     /// The single self-contained file.
     File,
     /// The installable page, served from a folder.
@@ -18,7 +18,7 @@ pub enum Variant {
 /// Allows these scripts, this style, WebAssembly and workers from blobs, but no connections.
 /// Style attributes are allowed because the diagram uses them for positioning; they cannot load anything (see img-src).
 /// A site adds its manifest and its service worker; Trusted Types prevent any other URL from being loaded as a worker.
-pub fn policy(scripts: &[&str], style: &str, variant: Variant) -> String {
+pub(crate) fn policy(scripts: &[&str], style: &str, variant: Variant) -> String {
     let hashes: Vec<String> = scripts.iter().map(|it| format!("'{}'", hash(it.as_bytes()))).collect();
     // Trunk's reload script has no fixed hash, because the server writes its address into it. It opens a WebSocket to that server,
     // and draws build errors with innerHTML.
@@ -47,7 +47,7 @@ pub fn policy(scripts: &[&str], style: &str, variant: Variant) -> String {
 }
 
 /// A hash in the format of policies and `integrity` attributes.
-pub fn hash(bytes: &[u8]) -> String {
+pub(crate) fn hash(bytes: &[u8]) -> String {
     format!("sha256-{}", STANDARD.encode(Sha256::digest(bytes)))
 }
 

@@ -2,7 +2,7 @@
 
 /// Escapes `</script` and `<!--`, which HTML would parse as an end tag or a comment.
 /// Both only occur in literals and comments, where the backslash does not change their meaning.
-pub fn escape(script: &str) -> String {
+pub(crate) fn escape(script: &str) -> String {
     let mut escaped = String::with_capacity(script.len());
     let mut rest = script;
     while let Some(at) = rest.find('<') {

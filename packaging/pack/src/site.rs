@@ -14,7 +14,7 @@ use crate::policy::hash;
 const ICONS: [(&str, &str); 3] = [("icon.svg", "image/svg+xml"), ("icon-512.png", "image/png"), ("icon-maskable.png", "image/png")];
 
 /// Writes `page`, and the manifest and service worker from `source`, into `folder`.
-pub fn write(source: &Path, page: &str, folder: &Path) -> io::Result<()> {
+pub(crate) fn write(source: &Path, page: &str, folder: &Path) -> io::Result<()> {
     let mut manifest = text(&source.join("manifest.webmanifest"))?;
     for (name, kind) in ICONS {
         // Icons are inlined, because the page's policy also applies to them and forbids images from a server.

@@ -5,25 +5,25 @@ use porthole_base::{phrase, text};
 use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_explain::compare::comparison::{Chapter, KnownBy};
 
-pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
-pub const HOW: Text = text!(
+pub(crate) const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
+pub(crate) const HOW: Text = text!(
     "Paste, drop or choose output of the same commands from a different time. Porthole detects which is older.",
     "粘贴、拖入或选择相同命令在另一时刻的输出。Porthole 会判断哪一份更旧。"
 );
-pub const HEADING: Text = text!("Before and after", "前后对比");
-pub const BEFORE: Text = text!("Before", "之前");
-pub const AFTER: Text = text!("After", "之后");
-pub const SHOWN: Text = text!("Diagram shows", "图中显示");
-pub const PROOF: Text = text!("Evidence from both outputs", "两份文本中的依据");
+pub(crate) const HEADING: Text = text!("Before and after", "前后对比");
+pub(crate) const BEFORE: Text = text!("Before", "之前");
+pub(crate) const AFTER: Text = text!("After", "之后");
+pub(crate) const SHOWN: Text = text!("Diagram shows", "图中显示");
+pub(crate) const PROOF: Text = text!("Evidence from both outputs", "两份文本中的依据");
 /// Replaces [`PROOF`] when the list of changes is truncated.
-pub const ALL_CHANGES: Text = text!("All changes, with evidence", "全部变化及依据");
-pub const TURN: Text = text!("Swap", "交换");
-pub const END: Text = text!("End comparison", "结束比较");
-pub const MORE: Text = text!("Add more", "补充输出");
-pub const UNKNOWN: Text = text!("No kubectl output found in the other text.", "另一份文本中没有找到 kubectl 的输出。");
+pub(crate) const ALL_CHANGES: Text = text!("All changes, with evidence", "全部变化及依据");
+pub(crate) const TURN: Text = text!("Swap", "交换");
+pub(crate) const END: Text = text!("End comparison", "结束比较");
+pub(crate) const MORE: Text = text!("Add more", "补充输出");
+pub(crate) const UNKNOWN: Text = text!("No kubectl output found in the other text.", "另一份文本中没有找到 kubectl 的输出。");
 
 /// `2 fixed, 0 new, 1 unchanged`, counted in incidents. The rarer outcomes appear only if they occur.
-pub fn tally(story: &[Chapter]) -> Phrase {
+pub(crate) fn tally(story: &[Chapter]) -> Phrase {
     let count = |fate: Outcome| story.iter().filter(|it| it.fate == fate).count();
     let mut tally = phrase!(
         "{fixed} fixed, {new} new, {same} unchanged",
@@ -45,7 +45,7 @@ pub fn tally(story: &[Chapter]) -> Phrase {
 }
 
 /// The name of one side: `nodes.txt and 3 more`.
-pub fn files(first: &str, more: usize) -> Phrase {
+pub(crate) fn files(first: &str, more: usize) -> Phrase {
     if more == 0 {
         return Phrase::untranslated(first);
     }
@@ -53,7 +53,7 @@ pub fn files(first: &str, more: usize) -> Phrase {
 }
 
 /// Explains how the older side was determined.
-pub const fn order(known_by: KnownBy) -> Text {
+pub(crate) const fn order(known_by: KnownBy) -> Text {
     match known_by {
         KnownBy::Ages => text!("The AGE columns show which is older.", "先后顺序依据 AGE 列判断。"),
         KnownBy::Stamps => text!("The timestamps show which is older.", "先后顺序依据时间戳判断。"),
@@ -62,7 +62,7 @@ pub const fn order(known_by: KnownBy) -> Text {
 }
 
 /// `What changed (12)`.
-pub fn changes(count: usize) -> Phrase {
+pub(crate) fn changes(count: usize) -> Phrase {
     phrase!("What changed ({n})", "有哪些变化（{n}）", n = count)
 }
 

@@ -26,7 +26,7 @@ const MAX_LISTED: usize = 60;
 const MAX_UNFOLDED: usize = 5;
 
 /// The comparison card; nothing without a second output.
-pub fn compared(app: &App) -> Html {
+pub(crate) fn compared(app: &App) -> Html {
     let open = |text| html! { <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Compare)))}>{ icon(Glyph::Half) }{ app.t(text) }</button> };
     if app.state.beside.is_empty() {
         return Html::default();
@@ -133,7 +133,7 @@ fn point(app: &App, it: &Point) -> Html {
 }
 
 /// A changed object with its lines from both outputs. Clicking its name selects it.
-pub fn difference(app: &App, it: &Difference) -> Html {
+pub(crate) fn difference(app: &App, it: &Difference) -> Html {
     html! {
         <div class="compared-change">
             <p>
@@ -161,7 +161,7 @@ fn sides(app: &App, before: &[Evidence], after: &[Evidence]) -> Html {
 }
 
 /// The differences that concern the selected part.
-pub fn of_selected(app: &App) -> Html {
+pub(crate) fn of_selected(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let objects = app.state.objects_of_selected();
     let about = |it: &&Difference| it.objects.iter().any(|object| objects.contains(object));
@@ -175,7 +175,7 @@ pub fn of_selected(app: &App) -> Html {
 }
 
 /// The dialog that takes the second output.
-pub fn compare_overlay(app: &App) -> Html {
+pub(crate) fn compare_overlay(app: &App) -> Html {
     let content = html! {
         <>
             <p>{ app.t(strings::HOW) }</p>

@@ -16,7 +16,7 @@ const BATCH_SIZE: usize = 64;
 
 /// The lines of one run that are queued or in flight. Clones share the queue.
 #[derive(Clone, Default)]
-pub struct LineFetcher {
+pub(crate) struct LineFetcher {
     wanted: Rc<RefCell<Wanted>>,
 }
 
@@ -89,7 +89,7 @@ impl LineFetcher {
 
 /// Fetches the lines `from..to` of a source, unless they are cached or pending. Views call this on every render.
 /// The first line needs a search for secrets in the whole text, so the diagram is drawn before it.
-pub fn want_lines(app: &App, source: u32, from: u32, to: u32) {
+pub(crate) fn want_lines(app: &App, source: u32, from: u32, to: u32) {
     if let Some(run) = app.answerable_run().filter(|_| app.state.has_drawn()) {
         app.services.lines.want(app, run, source, from..to);
     }

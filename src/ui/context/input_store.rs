@@ -15,7 +15,7 @@ use crate::ui::worker::fault::{Fault, FaultKind};
 
 /// The contents of the inputs, indexed by input id. Clones share them.
 #[derive(Clone, Default)]
-pub struct Vault {
+pub(crate) struct Vault {
     bodies: Rc<RefCell<Vec<Body>>>,
 }
 
@@ -35,20 +35,20 @@ impl PartialEq for Vault {
 }
 
 impl Vault {
-    pub fn keep_text(&self, name: &str, text: &str, origin: Origin) -> Input {
+    pub(crate) fn keep_text(&self, name: &str, text: &str, origin: Origin) -> Input {
         let bytes = u64::try_from(text.len()).unwrap_or(u64::MAX);
         self.keep(name, bytes, origin, Body::Text(text.into()))
     }
 
     /// Adds a file. `name` is its path if it was dropped as part of a folder.
-    pub fn keep_file(&self, name: &str, file: File) -> Input {
+    pub(crate) fn keep_file(&self, name: &str, file: File) -> Input {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a size in bytes: a whole number below 2^53")]
         let bytes = file.size() as u64;
         self.keep(name, bytes, Origin::File, Body::File(file))
     }
 
     /// An input's contents for the worker: a copy of the bytes, or the handle of a file that is still readable.
-    pub async fn body(&self, id: u32) -> Result<client::Body, Fault> {
+    pub(crate) async fn body(&self, id: u32) -> Result<client::Body, Fault> {
         let body = usize::try_from(id).ok().and_then(|at| self.bodies.borrow().get(at).cloned());
         match body {
             Some(Body::Text(text)) => Ok(client::Body::Bytes(Uint8Array::from(text.as_bytes()))),
@@ -66,12 +66,12 @@ impl Vault {
         }
     }
 
-    pub fn next_id(&self) -> u32 {
+    pub(crate) fn next_id(&self) -> u32 {
         u32::try_from(self.bodies.borrow().len()).unwrap_or(u32::MAX)
     }
 
     /// Sets the next id. The contents for ids that this skips are looked up in the browser's storage.
-    pub fn count_from(&self, next_id: u32) {
+    pub(crate) fn count_from(&self, next_id: u32) {
         self.bodies.borrow_mut().resize(next_id as usize, Body::Stored);
     }
 

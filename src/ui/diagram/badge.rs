@@ -15,7 +15,7 @@ const SIZE: f32 = 12.6;
 const HEIGHT: f32 = 17.0;
 
 /// Paints the badge at the part's right corner.
-pub fn mark(part: &Part, mark: &Mark, lang: Lang) -> Html {
+pub(crate) fn mark(part: &Part, mark: &Mark, lang: Lang) -> Html {
     let words = mark.label(lang);
     let w = ems(&words) * SIZE + 16.0;
     // Chips are close together, so their badges sit just inside the top edge.

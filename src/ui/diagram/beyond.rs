@@ -7,7 +7,7 @@ use crate::ui::diagram::steer::Direction;
 
 /// The faults beyond one edge of the viewport.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Beyond {
+pub(crate) struct Beyond {
     pub side: Direction,
     /// Number of broken parts.
     pub count: usize,
@@ -16,7 +16,7 @@ pub struct Beyond {
 }
 
 /// One entry for each side that has off-screen faults.
-pub fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
+pub(crate) fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
     let mut sides: Vec<(Beyond, f32)> = Vec::new();
     for (at, part) in scene.parts.iter().enumerate().filter(|(_, part)| is_fault(part) && !camera.sees(part.rect)) {
         let (side, distance) = outside(part, camera);
@@ -34,7 +34,7 @@ pub fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
 }
 
 /// Whether a part counts as a fault. Areas do not, because their health only reflects the parts inside them.
-pub fn is_fault(part: &Part) -> bool {
+pub(crate) fn is_fault(part: &Part) -> bool {
     part.health == Health::Broken && part.focusable && !matches!(part.shape, Shape::Band | Shape::Section | Shape::Lane)
 }
 

@@ -15,7 +15,7 @@ const ANCHOR_MARGIN: f32 = 10.0;
 
 /// The visible region of a scene.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Camera {
+pub(crate) struct Camera {
     /// The scene point at the top left of the viewport.
     pub corner: Point,
     /// Pixels per scene unit.
@@ -26,7 +26,7 @@ pub struct Camera {
 
 impl Camera {
     /// Fits the whole scene into the viewport, centred horizontally.
-    pub fn fit(scene: Size, window: Size) -> Self {
+    pub(crate) fn fit(scene: Size, window: Size) -> Self {
         let scale = scale_of(window.w, scene.w).min(scale_of(window.h, scene.h)).min(MAX_START_SCALE);
         Self::centered(scene, window, scale)
     }
@@ -35,7 +35,7 @@ impl Camera {
     /// around `anchor` at a readable scale.
     ///
     /// Without an `anchor`, it always shows the whole scene.
-    pub fn start(scene: Size, window: Size, anchor: Option<Rect>) -> Self {
+    pub(crate) fn start(scene: Size, window: Size, anchor: Option<Rect>) -> Self {
         let Some(anchor) = anchor else { return Self::fit(scene, window) };
         let width = scale_of(window.w, scene.w);
         let all = width.min(scale_of(window.h, scene.h));
@@ -61,7 +61,7 @@ impl Camera {
 
     /// Zooms by `factor` around the pixel `at`.
     #[must_use]
-    pub fn zoomed(self, scene: Size, at: Point, factor: f32) -> Self {
+    pub(crate) fn zoomed(self, scene: Size, at: Point, factor: f32) -> Self {
         let min_scale = Self::fit(scene, self.window).scale.min(1.0) * 0.5;
         let scale = clamp(self.scale * factor, min_scale, MAX_SCALE);
         let under = self.to_scene(at);
@@ -69,13 +69,13 @@ impl Camera {
     }
 
     /// Restores a camera from its position in the URL.
-    pub fn of_look(scene: Size, window: Size, look: Look) -> Self {
+    pub(crate) fn of_look(scene: Size, window: Size, look: Look) -> Self {
         let camera = Self { corner: Point::default(), scale: (look.permille as f32 / 1000.0).clamp(0.01, MAX_SCALE), window };
         camera.around(scene, Point { x: look.x as f32, y: look.y as f32 })
     }
 
     /// The position to store in the URL.
-    pub fn look(self) -> Look {
+    pub(crate) fn look(self) -> Look {
         #[expect(clippy::cast_possible_truncation, reason = "units of the scene, far below the largest")]
         let whole = |value: f32| (value + 0.5).floor() as i32;
         let middle = self.to_scene(Point { x: self.window.w / 2.0, y: self.window.h / 2.0 });
@@ -84,14 +84,14 @@ impl Camera {
 
     /// Pans by a pointer movement, in pixels.
     #[must_use]
-    pub fn panned(self, scene: Size, dx: f32, dy: f32) -> Self {
+    pub(crate) fn panned(self, scene: Size, dx: f32, dy: f32) -> Self {
         let corner = Point { x: self.corner.x - dx / self.scale, y: self.corner.y - dy / self.scale };
         Self { corner, ..self }.clamped(scene)
     }
 
     /// Pans as little as needed to show `rect` with a margin.
     #[must_use]
-    pub fn showing(self, scene: Size, rect: Rect) -> Self {
+    pub(crate) fn showing(self, scene: Size, rect: Rect) -> Self {
         let room = 16.0;
         let corner = Point {
             x: shifted(self.corner.x, self.window.w / self.scale, rect.x - room, rect.right() + room),
@@ -102,31 +102,31 @@ impl Camera {
 
     /// Like [`Self::showing`], but does not move if `rect` is already fully visible.
     #[must_use]
-    pub fn showing_if_cut(self, scene: Size, rect: Rect) -> Self {
+    pub(crate) fn showing_if_cut(self, scene: Size, rect: Rect) -> Self {
         let window = Rect { x: self.corner.x, y: self.corner.y, w: self.window.w / self.scale, h: self.window.h / self.scale };
         if window.contains(rect) { self } else { self.showing(scene, rect) }
     }
 
     /// Centres on a scene point.
     #[must_use]
-    pub fn around(self, scene: Size, middle: Point) -> Self {
+    pub(crate) fn around(self, scene: Size, middle: Point) -> Self {
         let corner = Point { x: middle.x - self.window.w / self.scale / 2.0, y: middle.y - self.window.h / self.scale / 2.0 };
         Self { corner, ..self }.clamped(scene)
     }
 
     /// Whether any part of `rect` is visible.
-    pub fn sees(self, rect: Rect) -> bool {
+    pub(crate) fn sees(self, rect: Rect) -> bool {
         let window = Rect { x: self.corner.x, y: self.corner.y, w: self.window.w / self.scale, h: self.window.h / self.scale };
         window.overlaps(rect)
     }
 
     /// Converts a pixel position to a scene point.
-    pub fn to_scene(self, at: Point) -> Point {
+    pub(crate) fn to_scene(self, at: Point) -> Point {
         Point { x: self.corner.x + at.x / self.scale, y: self.corner.y + at.y / self.scale }
     }
 
     /// The `viewBox` attribute.
-    pub fn view_box(self) -> String {
+    pub(crate) fn view_box(self) -> String {
         let (w, h) = (self.window.w / self.scale, self.window.h / self.scale);
         format!("{} {} {} {}", hundredths(self.corner.x), hundredths(self.corner.y), hundredths(w), hundredths(h))
     }
@@ -143,7 +143,7 @@ impl Camera {
 }
 
 /// `value` limited to `low..=high`. Unlike `f32::clamp`, it does not panic if `low > high` or a limit is NaN.
-pub fn clamp(value: f32, low: f32, high: f32) -> f32 {
+pub(crate) fn clamp(value: f32, low: f32, high: f32) -> f32 {
     value.min(high).max(low)
 }
 

@@ -11,14 +11,14 @@ use crate::ui::diagram::camera::Camera;
 const MIN_TIMELINE_SCALE: f32 = 0.85;
 
 /// The part that gets the keyboard focus first: the first missing part, or else the first focusable one.
-pub fn first_part(scene: &Scene) -> usize {
+pub(crate) fn first_part(scene: &Scene) -> usize {
     let focusable = scene.parts.iter().enumerate().filter(|(_, it)| it.focusable);
     focusable.clone().find(|(_, it)| it.presence == Drawn::Absent).or_else(|| focusable.clone().next()).map_or(0, |(i, _)| i)
 }
 
 /// The area to show first if the scene does not fit. In order of preference: a broken node (which explains its failing pods), a
 /// fault, a pod with a warning, the API endpoint, the top of the scene.
-pub fn first_sight(scene: &Scene) -> Rect {
+pub(crate) fn first_sight(scene: &Scene) -> Rect {
     let lost = scene.parts.iter().find(|it| it.health == Health::Broken && matches!(it.id, PartId::Node(_)));
     let broken = || scene.parts.iter().find(|it| is_fault(it));
     let doubtful = || scene.parts.iter().find(|it| it.health == Health::Look && matches!(it.id, PartId::Pod(_)));
@@ -28,16 +28,16 @@ pub fn first_sight(scene: &Scene) -> Rect {
 }
 
 /// A scene with more shapes is painted on a canvas. SVG stays smooth up to about this number.
-pub const LIVE_SHAPES: usize = 500;
+pub(crate) const LIVE_SHAPES: usize = 500;
 
 /// Whether a scene is painted on a canvas instead of as SVG.
-pub fn is_large(scene: &Scene) -> bool {
+pub(crate) fn is_large(scene: &Scene) -> bool {
     scene.shapes() > LIVE_SHAPES && !scene.is_fitted()
 }
 
 /// The initial camera. A fitted scene takes the width of the viewport, as a timeline does if it stays readable.
 /// A large scene is shown whole.
-pub fn first_camera(scene: &Scene, window: Size) -> Camera {
+pub(crate) fn first_camera(scene: &Scene, window: Size) -> Camera {
     if scene.is_fitted() || scene.parts.iter().any(|part| part.shape == Shape::Lane) && window.w >= MIN_TIMELINE_SCALE * scene.size.w {
         return Camera { corner: Point::default(), scale: window.w / scene.size.w, window };
     }

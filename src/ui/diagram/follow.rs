@@ -17,7 +17,7 @@ use crate::ui::widgets::scroll::scroll_above_inspector;
 
 /// Pans to the selected part if it is off screen, and scrolls it out from under the inspector.
 #[hook]
-pub fn use_located_in_view(scene: &Sheet, located: Option<Located>, latest: &Rc<RefCell<Option<Camera>>>, set: &Callback<Camera>) {
+pub(crate) fn use_located_in_view(scene: &Sheet, located: Option<Located>, latest: &Rc<RefCell<Option<Camera>>>, set: &Callback<Camera>) {
     let (scene, latest, set) = (scene.clone(), latest.clone(), set.clone());
     use_effect_with(located, move |located| {
         let rect = located.and_then(|it| it.rect(&scene));
@@ -35,7 +35,7 @@ pub fn use_located_in_view(scene: &Sheet, located: Option<Located>, latest: &Rc<
 
 /// Moves the camera to the object that fails in a what-if.
 #[hook]
-pub fn use_failed_in_view(scene: &Sheet, failed: Option<&ObjectRef>, latest: &Rc<RefCell<Option<Camera>>>, set: &Callback<Camera>) {
+pub(crate) fn use_failed_in_view(scene: &Sheet, failed: Option<&ObjectRef>, latest: &Rc<RefCell<Option<Camera>>>, set: &Callback<Camera>) {
     let (scene, latest, set) = (scene.clone(), latest.clone(), set.clone());
     use_effect_with(failed.cloned(), move |failed| {
         let part = |id: &ObjectRef| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };

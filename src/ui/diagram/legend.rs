@@ -11,14 +11,14 @@ use crate::ui::diagram::nodes::nodes;
 use crate::ui::diagram::sheet::Sheet;
 
 #[derive(PartialEq, Properties)]
-pub struct LegendProps {
+pub(crate) struct LegendProps {
     pub scene: Sheet,
     pub lang: Lang,
 }
 
 /// The line below the diagram. The cards of a fitted scene say their state in words, so it needs only its notation and a hint.
 #[component]
-pub fn Legend(props: &LegendProps) -> Html {
+pub(crate) fn Legend(props: &LegendProps) -> Html {
     let (scene, lang) = (&props.scene, props.lang);
     if !scene.is_fitted() {
         return legend(scene, lang);
@@ -32,7 +32,7 @@ pub fn Legend(props: &LegendProps) -> Html {
 }
 
 /// All symbols that a scene uses.
-pub fn legend(scene: &Scene, lang: Lang) -> Html {
+pub(crate) fn legend(scene: &Scene, lang: Lang) -> Html {
     row(symbols(scene), None, lang)
 }
 

@@ -16,7 +16,7 @@ use crate::ui::diagram::camera::{Camera, clamp};
 const MAX_FAULTS: usize = 150;
 
 /// The minimap, or nothing if the whole scene is visible. `on_go` receives the scene point to centre on.
-pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point>) -> Html {
+pub(crate) fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point>) -> Html {
     let seen = Rect { x: camera.corner.x, y: camera.corner.y, w: camera.window.w / camera.scale, h: camera.window.h / camera.scale };
     if seen.w >= scene.size.w * 0.98 && seen.h >= scene.size.h * 0.98 {
         return Html::default();

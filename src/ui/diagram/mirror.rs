@@ -14,7 +14,7 @@ use yew::prelude::*;
 const MAX_ROWS: usize = 200;
 
 /// The tree. Enter, Space or a click on a row calls `on_pick`.
-pub fn mirror(scene: &Scene, lang: Lang, active: usize, on_pick: &Callback<usize>) -> Html {
+pub(crate) fn mirror(scene: &Scene, lang: Lang, active: usize, on_pick: &Callback<usize>) -> Html {
     let rows: Vec<(usize, u8)> = rows(scene);
     let entry = rows.iter().map(|(at, _)| *at).find(|at| *at == active).or(rows.first().map(|(at, _)| *at));
     let row = |(at, level): &(usize, u8)| {

@@ -36,7 +36,7 @@ const TOOLTIP_HEIGHT: f32 = 92.0;
 
 /// What is under the pointer.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum PointerTarget {
+pub(crate) enum PointerTarget {
     /// A part, or a square in it.
     Part(Located),
     /// An edge, by index.
@@ -44,7 +44,7 @@ pub enum PointerTarget {
 }
 
 /// The tooltip: the name and purpose of a part, or the purpose of an edge.
-pub fn tooltip(scene: &Scene, under: PointerTarget, place: Point, lang: Lang) -> Html {
+pub(crate) fn tooltip(scene: &Scene, under: PointerTarget, place: Point, lang: Lang) -> Html {
     let words = match under {
         PointerTarget::Line(at) => scene.edges.get(at).and_then(|it| line(scene, it, lang)),
         PointerTarget::Part(at) => scene.parts.get(at.part).map(|part| {
@@ -76,7 +76,7 @@ pub(super) fn tooltip_place(rect: Rect, camera: Camera) -> Point {
 }
 
 /// Pins the names of timeline lanes to the left edge once they have scrolled out of view.
-pub fn lane_names(scene: &Scene, camera: Camera, lang: Lang) -> Html {
+pub(crate) fn lane_names(scene: &Scene, camera: Camera, lang: Lang) -> Html {
     let hidden = |it: &&Part| it.shape == Shape::Lane && it.rect.x + NAME_END < camera.corner.x && camera.sees(it.rect);
     let name = |it: &Part| {
         let top = (it.rect.y - camera.corner.y) * camera.scale;
@@ -86,7 +86,7 @@ pub fn lane_names(scene: &Scene, camera: Camera, lang: Lang) -> Html {
 }
 
 /// The numbered steps of an incident, with arrows from causes to effects. Screen readers get the same from the incident column.
-pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera: Camera) -> Html {
+pub(crate) fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera: Camera) -> Html {
     if places.is_empty() {
         return Html::default();
     }
@@ -139,7 +139,7 @@ fn curve(from: Point, to: Point) -> Option<String> {
 }
 
 /// Labels for broken nodes whose tiles are too small to show a name. Clicking one selects the node.
-pub fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
+pub(crate) fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
     if camera.scale >= MIN_READABLE_SCALE || scene.is_fitted() {
         return Html::default();
     }
@@ -157,7 +157,7 @@ pub fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback
 }
 
 /// A button on each side that has off-screen faults, with their count. Clicking it selects the nearest.
-pub fn beyond_marks(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
+pub(crate) fn beyond_marks(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
     let mark = |it: Beyond| {
         let (class, sign) = match it.side {
             Direction::Left => ("is-left", "◀"),

@@ -4,7 +4,7 @@ use porthole_layout::scene::Scene;
 use porthole_model::part::PartId;
 
 /// The indices of all edges on paths from and to a part. An area includes the parts inside it.
-pub fn lines(scene: &Scene, part: usize) -> Vec<usize> {
+pub(crate) fn lines(scene: &Scene, part: usize) -> Vec<usize> {
     let Some(start) = scene.parts.get(part) else { return Vec::new() };
     let mut inside: Vec<&PartId> = vec![&start.id];
     for (at, it) in scene.parts.iter().enumerate().skip(part + 1) {

@@ -23,7 +23,7 @@ use crate::ui::diagram::sheet::Sheet;
 use crate::ui::route::part_word;
 
 #[derive(Properties, PartialEq)]
-pub struct PictureProps {
+pub(crate) struct PictureProps {
     pub scene: Sheet,
     pub lang: Lang,
     /// The selected part or square.
@@ -40,13 +40,13 @@ pub struct PictureProps {
 }
 
 /// The id of a part's element.
-pub fn element_id(index: usize) -> String {
+pub(crate) fn element_id(index: usize) -> String {
     format!("diagram-part-{index}")
 }
 
 /// Edges and parts as SVG.
 #[component]
-pub fn Picture(props: &PictureProps) -> Html {
+pub(crate) fn Picture(props: &PictureProps) -> Html {
     let hovered = use_state(|| None::<usize>);
     let simulated = props.emphasis.marks.applied_to(&props.scene);
     let scene = simulated.as_ref().unwrap_or(&props.scene);

@@ -23,7 +23,7 @@ thread_local! {
 }
 
 /// One frame to paint.
-pub struct Pixels<'a> {
+pub(crate) struct Pixels<'a> {
     pub scene: &'a Scene,
     pub camera: Camera,
     pub emphasis: &'a Emphasis,
@@ -36,7 +36,7 @@ pub struct Pixels<'a> {
 
 impl Pixels<'_> {
     /// Paints the frame. Fails if the browser provides no 2D context or rejects a call.
-    pub fn paint(&self, canvas: &HtmlCanvasElement) -> Result<(), JsValue> {
+    pub(crate) fn paint(&self, canvas: &HtmlCanvasElement) -> Result<(), JsValue> {
         let window = web_sys::window().ok_or(JsValue::NULL)?;
         #[expect(clippy::cast_possible_truncation, reason = "a ratio of pixels, about 1")]
         let ratio = window.device_pixel_ratio() as f32;

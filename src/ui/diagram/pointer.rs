@@ -9,14 +9,14 @@ const MAX_CLICK_DISTANCE: f32 = 5.0;
 
 /// The pointers that are down.
 #[derive(Clone, Debug, Default)]
-pub struct Pointers {
+pub(crate) struct Pointers {
     down: Vec<(i32, Point)>,
     start: Point,
     dragged: bool,
 }
 
 impl Pointers {
-    pub fn press(&mut self, id: i32, at: Point) {
+    pub(crate) fn press(&mut self, id: i32, at: Point) {
         if self.down.is_empty() {
             self.start = at;
             self.dragged = false;
@@ -26,22 +26,22 @@ impl Pointers {
         self.dragged |= self.down.len() > 1;
     }
 
-    pub fn release(&mut self, id: i32) {
+    pub(crate) fn release(&mut self, id: i32) {
         self.down.retain(|(it, _)| *it != id);
     }
 
     /// Whether the last press became a drag, in which case its click is ignored.
-    pub fn dragged(&self) -> bool {
+    pub(crate) fn dragged(&self) -> bool {
         self.dragged
     }
 
     /// Whether more than one pointer is down.
-    pub fn several(&self) -> bool {
+    pub(crate) fn several(&self) -> bool {
         self.down.len() > 1
     }
 
     /// Handles a pointer move. Returns the new camera if the move pans or zooms.
-    pub fn moved(&mut self, id: i32, to: Point, camera: Camera, scene: Size) -> Option<Camera> {
+    pub(crate) fn moved(&mut self, id: i32, to: Point, camera: Camera, scene: Size) -> Option<Camera> {
         let other = self.down.iter().find(|(other, _)| *other != id).map(|(_, at)| *at);
         let at = &mut self.down.iter_mut().find(|(it, _)| *it == id)?.1;
         let from = *at;

@@ -8,11 +8,11 @@ use porthole_layout::scene::{Cells, Drawn, Health, Part, Scene, Shape};
 use crate::ui::diagram::camera::Camera;
 
 /// RGBA.
-pub type Color = [u8; 4];
+pub(crate) type Color = [u8; 4];
 
 /// The colours of the theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Palette {
+pub(crate) struct Palette {
     /// The background.
     pub ground: Color,
     /// Fill and border of an area.
@@ -27,7 +27,7 @@ pub struct Palette {
 }
 
 impl Palette {
-    pub fn color_of(&self, health: Health) -> Color {
+    pub(crate) fn color_of(&self, health: Health) -> Color {
         match health {
             Health::Ok => self.ok,
             Health::Unknown => self.unknown,
@@ -38,7 +38,7 @@ impl Palette {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Bitmap {
+pub(crate) struct Bitmap {
     pub w: usize,
     pub h: usize,
     /// Row by row, from the top.
@@ -47,7 +47,7 @@ pub struct Bitmap {
 
 impl Bitmap {
     /// Resizes the bitmap and fills it with one colour, reusing the allocation.
-    pub fn reset(&mut self, w: usize, h: usize, color: Color) {
+    pub(crate) fn reset(&mut self, w: usize, h: usize, color: Color) {
         (self.w, self.h) = (w, h);
         self.pixels.resize(w * h, color);
         self.fill(Px { x0: 0, y0: 0, x1: i32::MAX, y1: i32::MAX }, color);
@@ -104,7 +104,7 @@ impl Px {
 }
 
 /// Predicates for what is dimmed.
-pub struct Dimmed<'a> {
+pub(crate) struct Dimmed<'a> {
     /// Takes the index of a part.
     pub part: &'a dyn Fn(usize) -> bool,
     /// Takes the index of a part and that of a square in it.
@@ -112,7 +112,7 @@ pub struct Dimmed<'a> {
 }
 
 /// Paints the visible region into `out`. `ratio` is the device pixel ratio.
-pub fn paint(scene: &Scene, camera: Camera, ratio: f32, palette: &Palette, dimmed: &Dimmed<'_>, out: &mut Bitmap) {
+pub(crate) fn paint(scene: &Scene, camera: Camera, ratio: f32, palette: &Palette, dimmed: &Dimmed<'_>, out: &mut Bitmap) {
     let device = |length: f32| whole(length * ratio);
     out.reset(usize::try_from(device(camera.window.w)).unwrap_or(0), usize::try_from(device(camera.window.h)).unwrap_or(0), palette.ground);
     let dim_ok = mixed(palette.ok, palette.card.0, DIMMED_SQUARE);
@@ -270,7 +270,7 @@ fn whole(value: f32) -> i32 {
 }
 
 /// The indices of the innermost focusable part at a point, and of the square there, if any.
-pub fn part_at(scene: &Scene, point: Point) -> Option<(usize, Option<usize>)> {
+pub(crate) fn part_at(scene: &Scene, point: Point) -> Option<(usize, Option<usize>)> {
     let holds = |part: &Part| {
         let r = part.rect;
         point.x >= r.x && point.x < r.right() && point.y >= r.y && point.y < r.bottom()

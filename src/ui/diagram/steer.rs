@@ -4,7 +4,7 @@ use porthole_layout::geometry::Point;
 use porthole_layout::scene::{Part, Scene, Shape};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Direction {
+pub(crate) enum Direction {
     Left,
     Right,
     Up,
@@ -13,7 +13,7 @@ pub enum Direction {
 
 impl Direction {
     /// The direction of a key, by its `KeyboardEvent.key`.
-    pub fn of_key(key: &str) -> Option<Self> {
+    pub(crate) fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "ArrowLeft" => Self::Left,
             "ArrowRight" => Self::Right,
@@ -25,7 +25,7 @@ impl Direction {
 }
 
 /// The nearest focusable part from part `from` in that direction.
-pub fn next_in_direction(scene: &Scene, from: usize, direction: Direction) -> Option<usize> {
+pub(crate) fn next_in_direction(scene: &Scene, from: usize, direction: Direction) -> Option<usize> {
     let start = anchor(scene.parts.get(from)?);
     let distance = |part: &Part| {
         let to = anchor(part);

@@ -27,7 +27,7 @@ pub(crate) struct Selection {
 }
 
 /// Paints a scene. `class_of` adds a CSS class to each part, and parts that are `is-hidden` are omitted with their edges.
-pub fn still(scene: &Scene, lang: Lang, marks: &Marks, class_of: &dyn Fn(&Part) -> &'static str) -> Html {
+pub(crate) fn still(scene: &Scene, lang: Lang, marks: &Marks, class_of: &dyn Fn(&Part) -> &'static str) -> Html {
     still_with(scene, lang, marks, class_of, content, None)
 }
 

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 /// A zoom command from a button or a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Move {
+pub(crate) enum Move {
     In,
     Out,
     Fit,
@@ -14,7 +14,7 @@ pub enum Move {
 
 impl Move {
     /// The move of a key, by its `KeyboardEvent.key`.
-    pub fn of_key(key: &str) -> Option<Self> {
+    pub(crate) fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             "+" | "=" => Self::In,
             "-" | "_" => Self::Out,
@@ -24,7 +24,7 @@ impl Move {
     }
 }
 
-pub fn toolbar(lang: Lang, on_move: &Callback<Move>) -> Html {
+pub(crate) fn toolbar(lang: Lang, on_move: &Callback<Move>) -> Html {
     html! {
         <div class="dg-tools" role="group" aria-label={text!("Zoom", "缩放").get(lang)}>
             { button(Move::In, "M5 10h10M10 5v10", text!("Zoom in (+)", "放大 (+)"), lang, on_move) }

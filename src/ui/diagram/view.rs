@@ -42,7 +42,7 @@ const ZOOM_STEP: f32 = 1.25;
 const SETTLE_MS: u32 = 300;
 
 #[component]
-pub fn View(props: &ViewProps) -> Html {
+pub(crate) fn View(props: &ViewProps) -> Html {
     let ViewProps { scene, lang, selected, objects, look, on_look, emphasis, theme: _, on_select, on_enter, on_open } = props;
     let size = scene.size;
     let large = is_large(scene);

@@ -21,7 +21,7 @@ use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
 
 /// The panel.
-pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
+pub(crate) fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
     let send = |msg: DrillMsg| app.on::<MouseEvent>(of(msg));
     let hints = sheet.hints.len();
     html! {
@@ -112,7 +112,7 @@ fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
 }
 
 /// The solution. With `played`, it also shows which of the trainee's commands found the evidence.
-pub fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
+pub(crate) fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
     let story = played.and_then(|played| ending(&played.sheet.as_ref()?.briefing));
     html! {
         <section class="drill-solution">

@@ -28,27 +28,27 @@ extern "C" {
 }
 
 /// Whether the user has selected any text.
-pub fn is_text_marked() -> bool {
+pub(crate) fn is_text_marked() -> bool {
     selection().is_some_and(|it| it.to_string().length() > 0)
 }
 
 /// Wraps a drill message in a [`Msg`].
-pub fn of(msg: DrillMsg) -> Msg {
+pub(crate) fn of(msg: DrillMsg) -> Msg {
     Msg::Drill(Box::new(msg))
 }
 
 /// Opens a drill and closes any dialog.
-pub fn play(app: &App, drill: &Drill) {
+pub(crate) fn play(app: &App, drill: &Drill) {
     play_payload(app, &drill.link());
 }
 
 /// Opens a drill from the payload of its link.
-pub fn play_payload(app: &App, payload: &str) {
+pub(crate) fn play_payload(app: &App, payload: &str) {
     app.send(of(DrillMsg::Play(payload.into())));
 }
 
 /// Leaves a drill and opens its outputs as a diagnosis. They replace the user's own inputs, which Undo brings back.
-pub fn diagnose(app: &App, payload: &str) {
+pub(crate) fn diagnose(app: &App, payload: &str) {
     let Ok(drill) = Drill::of_link(payload) else { return };
     let inputs = drill.texts.iter().map(|it| app.services.vault.keep_text(&it.name, &it.text, Origin::Paste)).collect();
     app.send(Msg::Clear);
@@ -60,7 +60,7 @@ pub fn diagnose(app: &App, payload: &str) {
 
 /// Loads a newly opened drill, and sends its commands to the worker one at a time.
 #[hook]
-pub fn use_drill(app: &App) {
+pub(crate) fn use_drill(app: &App) {
     let drill = app.state.drill.as_ref();
     let reading = app.clone();
     use_effect_with(drill.filter(|it| it.sheet.is_none() && it.flaw.is_none()).map(|it| it.payload.clone()), move |payload| {
@@ -106,7 +106,7 @@ fn scroll_log_to_end() {
 }
 
 /// Redirects a paste outside the prompt into the prompt. Returns whether it did.
-pub fn paste_into_prompt(app: &App, event: &ClipboardEvent) -> bool {
+pub(crate) fn paste_into_prompt(app: &App, event: &ClipboardEvent) -> bool {
     let text = event.clipboard_data().and_then(|it| it.get_data("text/plain").ok()).unwrap_or_default();
     // A long paste is probably kubectl output that the user wants diagnosed.
     let takes = element(DRILL_PROMPT).is_some() && !text.is_empty() && text.lines().count() <= PASTED && !is_only_shared(&text);
@@ -119,7 +119,7 @@ pub fn paste_into_prompt(app: &App, event: &ClipboardEvent) -> bool {
 }
 
 /// Asks the worker to complete the last word of `line`.
-pub fn complete(app: &App, drill: &Drilling, line: String) {
+pub(crate) fn complete(app: &App, drill: &Drilling, line: String) {
     let (app, payload): (App, Rc<str>) = (app.clone(), drill.payload.clone());
     spawn_local(async move {
         if let Ok(found) = app.services.client.drill_complete(&payload, &line).await {

@@ -45,12 +45,12 @@ pub(super) fn is_story(story: &Story, briefing: &Briefing) -> bool {
 }
 
 /// The ending of a drill from the gallery.
-pub fn ending(briefing: &Briefing) -> Option<Phrase> {
+pub(crate) fn ending(briefing: &Briefing) -> Option<Phrase> {
     all_stories().iter().find(|it| is_story(it, briefing)).map(|it| it.ending.clone())
 }
 
 /// Opens the story after this drill, or the easiest one if the drill is not from the gallery.
-pub fn open_next(app: &App, briefing: &Briefing) {
+pub(crate) fn open_next(app: &App, briefing: &Briefing) {
     let stories = all_stories();
     let next = stories.iter().skip_while(|it| !is_story(it, briefing)).nth(1);
     if let Some(story) = next.or_else(|| stories.iter().min_by_key(|it| it.level)) {
@@ -59,7 +59,7 @@ pub fn open_next(app: &App, briefing: &Briefing) {
 }
 
 /// The gallery's section on the start screen.
-pub fn gallery_offer(app: &App) -> Html {
+pub(crate) fn gallery_offer(app: &App) -> Html {
     html! {
         <section class="start-offer gallery-offer" aria-labelledby="practise">
             <div>
@@ -72,7 +72,7 @@ pub fn gallery_offer(app: &App) -> Html {
 }
 
 /// The dialog that lists the stories.
-pub fn gallery_overlay(app: &App) -> Html {
+pub(crate) fn gallery_overlay(app: &App) -> Html {
     let stories = all_stories();
     let topic = |topic: Topic| {
         html! {

@@ -29,7 +29,7 @@ use crate::ui::widgets::prose::prose;
 /// The drill is packed again after this pause in typing.
 const PAUSE_MS: u32 = 400;
 
-pub fn drill_overlay(app: &App) -> Html {
+pub(crate) fn drill_overlay(app: &App) -> Html {
     modal(app, "drill", strings::MAKE, html! { <DrillDialog app={app.clone()} /> })
 }
 

@@ -9,7 +9,7 @@ use porthole_teach::drill::sheet::{Opened, Sheet};
 use crate::ui::state::AppState;
 
 /// Maximum number of pasted lines that are treated as commands.
-pub const PASTED: usize = 10;
+pub(crate) const PASTED: usize = 10;
 
 /// A command in the terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -19,7 +19,7 @@ use crate::ui::widgets::prose::prose;
 
 /// The placeholder of the prompt before the first command.
 const PLACEHOLDER: &str = "kubectl get pods -A";
-pub fn drill_screen(app: &App, it: &Drilling) -> Html {
+pub(crate) fn drill_screen(app: &App, it: &Drilling) -> Html {
     if let Some(why) = &it.flaw {
         return html! {
             <main key="drill" class="start" id="main" tabindex="-1">

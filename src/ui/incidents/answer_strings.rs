@@ -3,19 +3,19 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
 
-pub const BEFORE: Text = text!("Earlier evidence", "此前的依据");
-pub const AFTER: Text = text!("New evidence", "新的依据");
+pub(crate) const BEFORE: Text = text!("Earlier evidence", "此前的依据");
+pub(crate) const AFTER: Text = text!("New evidence", "新的依据");
 
-pub const YES: Text = text!("Yes", "是");
-pub const NO: Text = text!("No", "否");
+pub(crate) const YES: Text = text!("Yes", "是");
+pub(crate) const NO: Text = text!("No", "否");
 
 pub(crate) const NARROWED: Text = text!("changes the advice", "建议已更新");
 pub(crate) const CHECKED: Text = text!("checked; the answer stands", "已检查，结论不变");
 pub(crate) const CHANGED: Text = text!("changes the answer", "结论已改变");
 
 /// Shown in the trail after a question that the user answered.
-pub const SAID_YES: Text = text!("You said yes.", "你回答了“是”。");
-pub const SAID_NO: Text = text!("You said no.", "你回答了“否”。");
+pub(crate) const SAID_YES: Text = text!("You said yes.", "你回答了“是”。");
+pub(crate) const SAID_NO: Text = text!("You said no.", "你回答了“否”。");
 
 const REQUEST_FAILS: Text = text!("Does the request fail or time out?", "请求是否失败或超时？");
 
@@ -32,11 +32,11 @@ const QUESTIONS: &[(&str, Text)] = &[
 ];
 
 /// A question that anyone can answer from the output of a command; `None` if that output needs judgement.
-pub fn question(command: &str) -> Option<Text> {
+pub(crate) fn question(command: &str) -> Option<Text> {
     QUESTIONS.iter().find(|(part, _)| command.contains(*part)).map(|(_, question)| *question)
 }
 
 /// `3 more`.
-pub fn more_answers(count: &usize) -> Phrase {
+pub(crate) fn more_answers(count: &usize) -> Phrase {
     phrase!("{count} more", "另有 {count} 条", count = count)
 }

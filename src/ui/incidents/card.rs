@@ -17,7 +17,7 @@ use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
 
 /// The fold with everything that the short answer leaves out.
-pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
+pub(crate) fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
     let content = {
         let app = app.clone();
         move |()| details(&app, index).unwrap_or_default()
@@ -57,7 +57,7 @@ fn details(app: &App, index: usize) -> Option<Html> {
 }
 
 /// The whole incident with nothing folded.
-pub fn printed_incident(app: &App, index: usize, incident: &Incident) -> Html {
+pub(crate) fn printed_incident(app: &App, index: usize, incident: &Incident) -> Html {
     html! {
         <article key={index} class={classes!("incident", "is-open", severity_class(incident.severity))}>
             <h3 class="incident-heading">{ severity_mark(app, incident.severity) }{ " " }{ prose(&app.p(&incident.headline)) }</h3>

@@ -14,7 +14,7 @@ use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::severity_mark;
 
 /// The Dismiss button or, once pressed, the form for the reason. `index` is the finding's index in the report.
-pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
+pub(crate) fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
     let Some((_, reason)) = app.state.dismissing.as_ref().filter(|(at, _)| *at == index) else {
         return html! {
             <button type="button" class="link-button" onclick={app.on(Msg::Dismissing(Some((index, String::new()))))}>
@@ -46,7 +46,7 @@ pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
 }
 
 /// The dismissed findings with their reasons; nothing if there are none.
-pub fn dismissed(app: &App) -> Html {
+pub(crate) fn dismissed(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let dismissals = &app.state.wish.dismissals;
     if dismissals.is_empty() {

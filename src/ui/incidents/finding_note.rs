@@ -16,7 +16,7 @@ use crate::ui::widgets::prose::{Seen, linked, prose};
 use crate::ui::widgets::severity::{confidence_tag, severity_mark};
 
 /// The title and, when unfolded, the reason, evidence, fix and commands. `index` is the finding's index in the report.
-pub fn finding_note(app: &App, column: Column, index: usize) -> Html {
+pub(crate) fn finding_note(app: &App, column: Column, index: usize) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let Some(finding) = analysis.finding(index) else { return Html::default() };
     let evidence: Vec<Evidence> = finding.evidence.iter().cloned().collect();

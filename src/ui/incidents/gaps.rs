@@ -8,7 +8,7 @@ use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::prose::prose;
 
 /// The gaps; nothing if there are none.
-pub fn gaps(app: &App) -> Html {
+pub(crate) fn gaps(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let gaps = &analysis.brief.diagnosis.not_judged;
     if gaps.is_empty() {

@@ -3,23 +3,23 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
 
-pub const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
-pub const WAITING: Text = text!("Now paste the output here", "现在把它的输出粘贴到这里");
-pub const WHY: Text = text!("Why", "原因与依据");
+pub(crate) const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
+pub(crate) const WAITING: Text = text!("Now paste the output here", "现在把它的输出粘贴到这里");
+pub(crate) const WHY: Text = text!("Why", "原因与依据");
 /// Replaces the label "Cause" if the root finding is only a symptom.
-pub const SEEN: Text = text!("Symptom", "现象");
-pub const TRAIL: Text = text!("Results so far", "各次输出的结论");
+pub(crate) const SEEN: Text = text!("Symptom", "现象");
+pub(crate) const TRAIL: Text = text!("Results so far", "各次输出的结论");
 /// Newer output proves a hypothesis.
-pub const CONFIRMED: Text = text!("confirmed", "已证实");
+pub(crate) const CONFIRMED: Text = text!("confirmed", "已证实");
 /// Newer output shows a deeper cause.
-pub const EXPLAINED: Text = text!("explained by", "原因是");
+pub(crate) const EXPLAINED: Text = text!("explained by", "原因是");
 /// Newer output contradicts a hypothesis.
-pub const REFUTED: Text = text!("ruled out", "已排除");
-pub const RECOVERED: Text = text!("recovered", "已恢复");
-pub const FOUND: Text = text!("found", "新发现");
+pub(crate) const REFUTED: Text = text!("ruled out", "已排除");
+pub(crate) const RECOVERED: Text = text!("recovered", "已恢复");
+pub(crate) const FOUND: Text = text!("found", "新发现");
 
 /// `12 min`, `3 h` or `5 days`, rounded down.
-pub fn duration(secs: i64) -> Phrase {
+pub(crate) fn duration(secs: i64) -> Phrase {
     match secs {
         ..7_200 => phrase!("{n} min", "{n} 分钟", n = secs / 60),
         7_200..172_800 => phrase!("{n} h", "{n} 小时", n = secs / 3_600),
@@ -28,12 +28,12 @@ pub fn duration(secs: i64) -> Phrase {
 }
 
 /// `for at least 12 min`. The text shows only the first sign of an incident, which may have started earlier.
-pub fn lasting(secs: i64) -> Phrase {
+pub(crate) fn lasting(secs: i64) -> Phrase {
     phrase!("for at least {time}", "已持续至少 {time}", time = duration(secs))
 }
 
 /// Says that the page shows a shared snapshot. `time` is the newest time in its text.
-pub fn snapshot(time: Option<&str>) -> Phrase {
+pub(crate) fn snapshot(time: Option<&str>) -> Phrase {
     let Some(time) = time else {
         return phrase!(
             "This diagnosis comes from a link or a file. It is a snapshot, not a live view.",
@@ -48,7 +48,7 @@ pub fn snapshot(time: Option<&str>) -> Phrase {
 }
 
 /// The title of the browser tab.
-pub fn title(headline: &Phrase) -> Phrase {
+pub(crate) fn title(headline: &Phrase) -> Phrase {
     let of = |summary: &str| [summary, " · Porthole"].concat().replace('`', "");
     Phrase { en: of(&headline.en), zh: of(&headline.zh) }
 }

@@ -11,7 +11,7 @@ use crate::ui::widgets::prose::prose;
 
 /// Which sentences of each row to show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Rows {
+pub(crate) enum Rows {
     /// The most important ones, for the verdict.
     First,
     /// Those that the verdict leaves out.
@@ -21,7 +21,7 @@ pub enum Rows {
 }
 
 /// A label with at least one sentence.
-pub struct Row {
+pub(crate) struct Row {
     class: &'static str,
     label: Text,
     /// The sentences, the most important first.
@@ -35,7 +35,7 @@ impl Row {
 }
 
 /// The rows that have something to say.
-pub fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
+pub(crate) fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
     let Some(analysis) = &app.state.analysis else { return Vec::new() };
     let hit = glance::impact(&analysis.brief.diagnosis, incident);
     let row = |class: &'static str, label: Text, all: &[Phrase], first: usize| {
@@ -57,7 +57,7 @@ pub fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
 }
 
 /// The rows as a list; nothing if there are none.
-pub fn impact(app: &App, incident: &Incident, which: Rows) -> Html {
+pub(crate) fn impact(app: &App, incident: &Incident, which: Rows) -> Html {
     let numbers = if which == Rows::Rest { Vec::new() } else { number(app, incident).into_iter().collect() };
     impact_list(app, &impact_rows(app, incident, which), &numbers, which)
 }

@@ -24,7 +24,7 @@ const FIRST_FOLDED_ROWS: usize = 50;
 const MORE_FOLDED_ROWS: usize = 500;
 
 /// How many of `count` incidents have a row outside the fold.
-pub const fn visible_rows(count: usize) -> usize {
+pub(crate) const fn visible_rows(count: usize) -> usize {
     match count {
         0 | 1 => 0,
         2..=MAX_ROWS => count,

@@ -3,11 +3,12 @@
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Finding;
 use porthole_diagnose::result::unexplained::Unexplained;
+use porthole_export::words::UNEXPLAINED;
 use yew::prelude::*;
 
 use crate::ui::context::App;
 use crate::ui::incidents::finding_note::finding_note;
-use crate::ui::incidents::{strings as incidents, verdict_strings};
+use crate::ui::incidents::strings as incidents;
 use crate::ui::state::Column;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::evidence::{evidence_line, proof};
@@ -27,7 +28,7 @@ pub(super) fn note_count(diagnosis: &Diagnosis) -> usize {
 }
 
 /// The notes, each folded to its title; nothing if there are none.
-pub fn notes(app: &App, diagnosis: &Diagnosis) -> Html {
+pub(crate) fn notes(app: &App, diagnosis: &Diagnosis) -> Html {
     let (_, notes) = diagnosis.notes();
     html! {
         <>
@@ -43,7 +44,7 @@ pub fn notes(app: &App, diagnosis: &Diagnosis) -> Html {
 }
 
 /// The findings about hardening.
-pub fn hardening(app: &App, diagnosis: &Diagnosis) -> Html {
+pub(crate) fn hardening(app: &App, diagnosis: &Diagnosis) -> Html {
     let (posture, _) = diagnosis.of_no_incident();
     if posture.is_empty() {
         return Html::default();
@@ -89,7 +90,7 @@ fn group(app: &App, first: &Finding, members: &[usize]) -> Html {
 }
 
 /// The first errors that no rule explains, for a text without incidents.
-pub fn unexplained(app: &App, all: &[Unexplained]) -> Html {
+pub(crate) fn unexplained(app: &App, all: &[Unexplained]) -> Html {
     if all.is_empty() {
         return Html::default();
     }
@@ -109,7 +110,7 @@ pub(super) fn all_errors(app: &App, all: &[Unexplained]) -> Html {
     html! {
         if !all.is_empty() {
             <section class="fold-part unexplained">
-                <h3>{ app.t(verdict_strings::LIST) }<span class="count">{ all.len() }</span></h3>
+                <h3>{ app.t(UNEXPLAINED) }<span class="count">{ all.len() }</span></h3>
                 { for all.iter().map(|it| error(app, it)) }
             </section>
         }

@@ -17,7 +17,7 @@ use crate::ui::widgets::prose::prose;
 pub(super) const ABOUT_CLUSTER: Text = text!("About this cluster", "关于这个集群");
 
 /// The facts under their heading; nothing if there are none.
-pub fn overview(app: &App) -> Html {
+pub(crate) fn overview(app: &App) -> Html {
     let has_facts = app.state.analysis.as_ref().is_some_and(|analysis| !analysis.brief.facts.is_empty());
     html! { if has_facts { <section class="fold-part about-cluster"><h3>{ app.t(ABOUT_CLUSTER) }</h3>{ cluster_facts(app) }</section> } }
 }

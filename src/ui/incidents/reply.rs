@@ -21,7 +21,7 @@ const SAVE_TO_FILE: Text = text!(
 const NO_OUTPUT: Text = text!("It printed nothing", "没有任何输出");
 
 /// The field, and the question if there is one.
-pub fn reply(app: &App, step: &Step) -> Html {
+pub(crate) fn reply(app: &App, step: &Step) -> Html {
     let question = answer_strings::question(&step.command).filter(|_| step.safe && !is_read(&step.command));
     html! {
         <>

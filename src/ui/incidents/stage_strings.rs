@@ -5,7 +5,7 @@ use porthole_base::text;
 use porthole_explain::incident::State;
 
 /// The name of a state, for screen readers.
-pub const fn state(state: State) -> Text {
+pub(crate) const fn state(state: State) -> Text {
     match state {
         State::Done => text!("done", "完成"),
         State::Failed => text!("failed", "失败"),

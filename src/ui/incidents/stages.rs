@@ -18,7 +18,7 @@ use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
 
 /// What the incident of the selected part shows about that part.
-pub fn fault_of_part(app: &App, part: &Inspection) -> Html {
+pub(crate) fn fault_of_part(app: &App, part: &Inspection) -> Html {
     let groups = groups_of(app).map(|all| groups_about(all, part)).unwrap_or_default();
     if groups.is_empty() { Html::default() } else { list(app, &groups) }
 }

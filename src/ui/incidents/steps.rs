@@ -40,7 +40,7 @@ fn links<'a>(analysis: &'a Analysis, index: usize, incident: &Incident) -> Vec<L
 }
 
 /// The steps. Each shows its first finding and counts the others, unless it is `unfolded`.
-pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Html {
+pub(crate) fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let is_cause = analysis.brief.diagnosis.causes.contains(&incident.root);
     let links = links(analysis, index, incident);
@@ -82,7 +82,7 @@ pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Ht
 }
 
 /// Every finding with all of its lines, each of which opens the text.
-pub fn all_evidence(app: &App, index: usize, incident: &Incident) -> Html {
+pub(crate) fn all_evidence(app: &App, index: usize, incident: &Incident) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let links = links(analysis, index, incident);
     let entry = |link: &Link<'_>| {

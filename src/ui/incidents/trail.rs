@@ -15,7 +15,7 @@ use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
 
 /// The results; nothing before the second paste.
-pub fn trail(app: &App) -> Html {
+pub(crate) fn trail(app: &App) -> Html {
     let Some(summary) = app.state.analysis.as_ref().map(|analysis| &analysis.brief) else { return Html::default() };
     let result = |round: &Round| {
         let source = summary.sources.get(round.source as usize);

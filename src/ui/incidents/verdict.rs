@@ -35,7 +35,7 @@ const NO_LOGS: Text = text!("No logs were pasted.", "没有粘贴日志。");
 const COPIED: &str = "summary";
 
 /// The verdict on the open incident, or on the whole text if there is none.
-pub fn verdict(app: &App) -> Html {
+pub(crate) fn verdict(app: &App) -> Html {
     let (Some(analysis), Some(headline)) = (&app.state.analysis, app.state.headline()) else { return Html::default() };
     let summary = &analysis.brief;
     let shown = app.state.shown_incident();
@@ -116,7 +116,7 @@ pub(super) fn split_title(title: &str) -> (&str, &str) {
 }
 
 /// `Critical · likely · for at least 12 min`.
-pub fn meta(app: &App, index: usize, incident: &Incident) -> Html {
+pub(crate) fn meta(app: &App, index: usize, incident: &Incident) -> Html {
     html! {
         <p class="verdict-meta">
             { app.t(severity_text(incident.severity)) }
@@ -127,7 +127,7 @@ pub fn meta(app: &App, index: usize, incident: &Incident) -> Html {
 }
 
 /// Copies a few lines for the incident channel.
-pub fn copy_summary(app: &App) -> Html {
+pub(crate) fn copy_summary(app: &App) -> Html {
     let copied = app.state.copied.as_deref() == Some(COPIED);
     html! {
         <button type="button" class="link-button verdict-copy" onclick={copies_summary(app, None, COPIED)}>
@@ -138,7 +138,7 @@ pub fn copy_summary(app: &App) -> Html {
 }
 
 /// The whole fix for the root cause.
-pub fn fix(app: &App, incident: &Incident) -> Html {
+pub(crate) fn fix(app: &App, incident: &Incident) -> Html {
     let Some(root) = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)) else { return Html::default() };
     fix_section(app, root, root.typed_fix().lines(app.state.lang), false)
 }

@@ -20,7 +20,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::stop_notice::stop_notice;
 
 /// The column. It has three children, so that a narrow window can show the diagram between the first two.
-pub fn findings(app: &App) -> Html {
+pub(crate) fn findings(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let sources: &[SourceReport] = &analysis.brief.sources;
     let comparing = !app.state.beside.is_empty();

@@ -13,7 +13,7 @@ use crate::ui::widgets::buttons::select_part;
 const SHOWN_ITEMS: usize = 8;
 
 /// Facts under their heading.
-pub fn section(app: &App, section: &FactSection) -> Html {
+pub(crate) fn section(app: &App, section: &FactSection) -> Html {
     let (shown, rest) = section.items.split_at(SHOWN_ITEMS.min(section.items.len()));
     let list =
         |items: &[Value]| html! { <ul class="inspector-list">{ for items.iter().map(|it| html! { <li>{ value(app, it) }</li> }) }</ul> };
@@ -33,7 +33,7 @@ pub fn section(app: &App, section: &FactSection) -> Html {
 }
 
 /// The state of the part as a tag.
-pub fn status(app: &App, status: &Value) -> Html {
+pub(crate) fn status(app: &App, status: &Value) -> Html {
     let look = look(status.tone);
     html! {
         <span class={classes!("tag", look.map(|(class, ..)| class))}>
@@ -43,7 +43,7 @@ pub fn status(app: &App, status: &Value) -> Html {
 }
 
 /// The icon of a tone, with its name for screen readers.
-pub fn sign(app: &App, tone: Tone) -> Html {
+pub(crate) fn sign(app: &App, tone: Tone) -> Html {
     let Some((class, glyph, name)) = look(tone) else { return Html::default() };
     html! { <span class={classes!("inspector-sign", class)}>{ icon(glyph) }<span class="sr-only">{ app.t(name) }</span></span> }
 }

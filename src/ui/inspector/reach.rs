@@ -21,7 +21,7 @@ const FIELD: &str = "reach-target";
 const CHOICES: &str = "reach-targets";
 
 /// The field and its answer; nothing for a part that makes no connections.
-pub fn reach(app: &App, part: &Inspection) -> Html {
+pub(crate) fn reach(app: &App, part: &Inspection) -> Html {
     let Some(caller) = part.caller.clone() else { return Html::default() };
     html! { <ReachForm app={app.clone()} {caller} targets={part.targets.clone()} /> }
 }

@@ -15,7 +15,7 @@ use crate::ui::sources::strings as sources;
 use crate::ui::state::msg::Msg;
 
 /// The events; the reason of each opens its line in the text.
-pub fn events(app: &App, events: &[EventRow]) -> Html {
+pub(crate) fn events(app: &App, events: &[EventRow]) -> Html {
     let row = |it: &EventRow| {
         let tone = if it.is_warning { Tone::Warning } else { Tone::Plain };
         let name = if it.reason.is_empty() { app.t(details::OPEN_IN_TEXT).to_owned() } else { reveal_for_page(&it.reason) };
@@ -49,7 +49,7 @@ pub(super) fn decisive_line(app: &App, log: &Excerpt) -> Span {
 }
 
 /// Lines of the text. The worker masks their secrets.
-pub fn excerpts(app: &App, excerpts: &[Excerpt]) -> Html {
+pub(crate) fn excerpts(app: &App, excerpts: &[Excerpt]) -> Html {
     excerpts.iter().map(|it| excerpt(app, it)).collect()
 }
 

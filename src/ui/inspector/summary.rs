@@ -22,7 +22,7 @@ use crate::ui::widgets::command::steps;
 use crate::ui::widgets::evidence::evidence_list;
 use crate::ui::widgets::prose::{Seen, linked};
 
-pub fn summary(app: &App, explanation: &Explanation) -> Html {
+pub(crate) fn summary(app: &App, explanation: &Explanation) -> Html {
     let inspection = &explanation.inspection;
     let seen = Seen::new(explanation.article.iter().filter_map(|it| Some(topic(it.id)?.id.as_str())).collect());
     // A part that the text does not show has few facts, so the sentence on its state comes first.

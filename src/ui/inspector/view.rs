@@ -28,7 +28,7 @@ use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::severity_class;
 
 /// The column; empty and hidden if nothing is selected. A reference entry takes precedence over the selection.
-pub fn details(app: &App) -> Html {
+pub(crate) fn details(app: &App) -> Html {
     // During a class, the class screen shows the entry.
     if app.state.reference.is_some() && app.state.class.is_none() {
         return html! {

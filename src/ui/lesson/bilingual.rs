@@ -9,7 +9,7 @@ use crate::ui::lesson::class_state::Class;
 use crate::ui::widgets::prose::prose;
 
 /// A phrase in the current language, followed by the other language in bilingual mode.
-pub fn say(app: &App, class: &Class, phrase: &Phrase) -> Html {
+pub(crate) fn say(app: &App, class: &Class, phrase: &Phrase) -> Html {
     let other = if app.lang() == Lang::En { Lang::Zh } else { Lang::En };
     html! {
         <>

@@ -44,7 +44,7 @@ const SWITCHES: [(Switch, &str); 5] =
     [(Switch::Whole, "W"), (Switch::States, "S"), (Switch::Pointer, "P"), (Switch::Notes, "N"), (Switch::Both, "L")];
 
 /// The class screen, which covers the page; nothing without a class. It stays mounted during a what-if, so that the second screen stays open.
-pub fn class_screen(app: &App) -> Html {
+pub(crate) fn class_screen(app: &App) -> Html {
     let class = app.state.shown_class();
     if class.is_none() && !app.state.is_class_paused() {
         return Html::default();

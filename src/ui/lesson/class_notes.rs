@@ -17,13 +17,13 @@ use crate::ui::state::msg::Msg;
 const MINUTE_MS: u32 = 60_000;
 
 #[derive(PartialEq, Properties)]
-pub struct NotesWindowProps {
+pub(crate) struct NotesWindowProps {
     pub app: App,
 }
 
 /// The button that opens the second window, and that window's content.
 #[component]
-pub fn NotesWindow(props: &NotesWindowProps) -> Html {
+pub(crate) fn NotesWindow(props: &NotesWindowProps) -> Html {
     let app = &props.app;
     let beside = use_state(|| None::<SecondWindow>);
     let minutes = use_state(|| 0_u32);
@@ -99,7 +99,7 @@ fn answer(app: &App, class: &Class, at: usize, text: &Phrase) -> Html {
 }
 
 /// The common wrong answer, and what to point at.
-pub fn remarks(app: &App, class: &Class, step: &Step) -> Html {
+pub(crate) fn remarks(app: &App, class: &Class, step: &Step) -> Html {
     let remarks = [(class_strings::MISTAKE, &step.notes.mistake), (class_strings::POINT_AT, &step.notes.point_at)];
     let remarks = remarks.into_iter().filter(|(_, it)| !it.en.is_empty());
     html! { <>{ for remarks.map(|(name, it)| html! { <p><strong>{ app.t(name) }</strong>{ " " }{ say(app, class, it) }</p> }) }</> }

@@ -42,7 +42,7 @@ pub(super) fn asked_rows(app: &App, step: &Step) -> Html {
 }
 
 /// The table; `None` if the input has none. Columns that the title mentions are marked, and so are faulty rows once `revealed`.
-pub fn rows(app: &App, list: &Rows, title: &str, revealed: bool) -> Option<Html> {
+pub(crate) fn rows(app: &App, list: &Rows, title: &str, revealed: bool) -> Option<Html> {
     let head = list.head?;
     let line = |source: u32, at: u32| {
         want_lines(app, source, at, at + 1);

@@ -1,6 +1,6 @@
 //! The state of a class: the current step, the revealed answers and the trainer's switches.
 
-pub mod board;
+pub(crate) mod board;
 
 use porthole_layout::scene::Scene;
 use porthole_model::part::PartId;

@@ -17,7 +17,7 @@ use crate::ui::widgets::focus::focus;
 
 /// Scrolls the newest answer into view, moves the focus into the outline, and takes it back when that, a card or a reference entry closes.
 #[hook]
-pub fn use_class_in_view(app: &App) {
+pub(crate) fn use_class_in_view(app: &App) {
     let outline =
         app.state.shown_class().filter(|_| app.state.reference.is_none() && app.state.selected.is_none()).map(|class| class.outline);
     use_effect_with(outline, |outline| {
@@ -45,7 +45,7 @@ pub fn use_class_in_view(app: &App) {
 }
 
 /// Listens for the class's keys in a window.
-pub fn listen(window: &Window, dispatcher: UseReducerDispatcher<Store>) -> EventListener {
+pub(crate) fn listen(window: &Window, dispatcher: UseReducerDispatcher<Store>) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(window, "keydown", options, move |event| {
         // Each window has its own constructors, so `dyn_ref` would fail in the second window.
@@ -64,7 +64,7 @@ pub fn listen(window: &Window, dispatcher: UseReducerDispatcher<Store>) -> Event
 
 /// During a class, handles its keys before the page does. Leaves full screen afterwards.
 #[hook]
-pub fn use_class(app: &App) {
+pub(crate) fn use_class(app: &App) {
     let loader = app.clone();
     use_effect_with(app.state.plan.needs_example, move |needs_example| {
         if *needs_example && !has_payload() {

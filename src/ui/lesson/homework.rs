@@ -16,7 +16,7 @@ use crate::ui::state::view::View;
 const MAX_TRIES: usize = 2;
 
 /// The letters of the choices, on screen and on paper.
-pub const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
+pub(crate) const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 
 /// What to print.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -164,7 +164,7 @@ fn choice_drawn_as(question: &Question, scene: &Scene, id: &PartId) -> Option<us
 }
 
 /// A copy of the scene with the names of the parts but nothing about their health.
-pub fn without_states(scene: &Scene) -> Rc<Scene> {
+pub(crate) fn without_states(scene: &Scene) -> Rc<Scene> {
     let mut scene = scene.clone();
     for part in &mut scene.parts {
         part.health = Health::Unknown;

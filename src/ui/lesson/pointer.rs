@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// The ring. It moves by a style change, without rendering again.
 #[component]
-pub fn Ring() -> Html {
+pub(crate) fn Ring() -> Html {
     let node = use_node_ref();
     {
         let node = node.clone();

@@ -9,7 +9,7 @@ use crate::ui::lesson::strings;
 const OF_ROOT: [&str; 2] = ["lang", "data-theme"];
 
 #[derive(Clone, PartialEq)]
-pub struct SecondWindow {
+pub(crate) struct SecondWindow {
     pub window: Window,
     /// The element to render into.
     pub body: Element,
@@ -17,7 +17,7 @@ pub struct SecondWindow {
 
 impl SecondWindow {
     /// Opens the window, which browsers allow only after a click. Returns `None` if it is blocked.
-    pub fn open(lang: Lang) -> Option<Self> {
+    pub(crate) fn open(lang: Lang) -> Option<Self> {
         let page = web_sys::window()?.document()?;
         let window = web_sys::window()?.open_with_url_and_target_and_features("", "_blank", "popup,width=820,height=760").ok()??;
         let document = window.document()?;

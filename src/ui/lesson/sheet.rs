@@ -25,7 +25,7 @@ fn texts(app: &App) -> Vec<(u32, u32)> {
 }
 
 /// Fetches the lines that a printout needs, because the browser does not wait for them when printing.
-pub fn prepare(app: &App, questions: &[Question]) {
+pub(crate) fn prepare(app: &App, questions: &[Question]) {
     for (source, lines) in texts(app) {
         want_lines(app, source, 1, lines + 1);
     }
@@ -35,7 +35,7 @@ pub fn prepare(app: &App, questions: &[Question]) {
 }
 
 /// The printout.
-pub fn sheet(app: &App) -> Html {
+pub(crate) fn sheet(app: &App) -> Html {
     let homework = &app.state.homework;
     if homework.paper == Paper::Notes {
         return notes(app);

@@ -20,7 +20,7 @@ use crate::ui::widgets::clipboard::copies;
 use crate::ui::widgets::evidence::evidence_list;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
 
-pub fn lesson(app: &App) -> Html {
+pub(crate) fn lesson(app: &App) -> Html {
     let loaded = app.state.told.questions.as_deref();
     let offered = loaded.unwrap_or_default();
     let questions = app.state.homework.question_set().asked(offered);

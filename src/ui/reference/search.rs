@@ -19,7 +19,7 @@ use crate::ui::widgets::focus::focus;
 const MAX_HITS: usize = 6;
 
 /// The field, the number of matching objects, and the matching reference entries.
-pub fn search(app: &App) -> Html {
+pub(crate) fn search(app: &App) -> Html {
     let value =
         |event: &Event| event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).map(|it| it.value()).unwrap_or_default();
     let oninput = app.on_with(move |event: InputEvent| Msg::Find(value(&event)));
@@ -85,7 +85,7 @@ fn open_first(app: &App, target: &Element) {
 }
 
 /// The buttons that choose how the nodes view is grouped.
-pub fn grouping(app: &App) -> Html {
+pub(crate) fn grouping(app: &App) -> Html {
     let offered = app.state.analysis.as_ref().map_or(&[][..], |analysis| &analysis.brief.groupings);
     if app.state.view != View::Nodes || offered.is_empty() {
         return Html::default();

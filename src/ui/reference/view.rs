@@ -34,19 +34,19 @@ const MAX_RELATED: usize = 8;
 const SUGGESTED: [&str; 5] = ["etcd", "crashloopbackoff", "oomkilled", "exit-137", "taint"];
 
 /// The title of the browser tab while the reference is open.
-pub fn document_title(state: &AppState) -> Option<Phrase> {
+pub(crate) fn document_title(state: &AppState) -> Option<Phrase> {
     Some(entry(state.reference.as_ref()?).map_or_else(|| strings::REFERENCE.phrase(), |it| it.name))
 }
 
 /// The reference as a full page.
-pub fn reference_page(app: &App) -> Html {
+pub(crate) fn reference_page(app: &App) -> Html {
     html! {
         <main key="reference" class="reference-page" id="main" tabindex="-1">{ close_button(app, Msg::Refer(None)) }{ reference(app) }</main>
     }
 }
 
 /// The reference's section on the start page.
-pub fn start_section(app: &App) -> Html {
+pub(crate) fn start_section(app: &App) -> Html {
     let first = SUGGESTED.iter().filter_map(|id| topic(id)).map(|it| html! { <li>{ link(&it.id, it.name.get(app.lang())) }</li> });
     html! {
         <section class="reference" aria-labelledby="reference">
@@ -59,7 +59,7 @@ pub fn start_section(app: &App) -> Html {
 }
 
 /// The search field, followed by the requested entry or the list.
-pub fn reference(app: &App) -> Html {
+pub(crate) fn reference(app: &App) -> Html {
     let name = app.state.reference.as_deref().unwrap_or_default();
     let found = entry(name);
     html! {
@@ -73,7 +73,7 @@ pub fn reference(app: &App) -> Html {
 }
 
 /// The open entry without the search field, for a class.
-pub fn open_entry(app: &App) -> Html {
+pub(crate) fn open_entry(app: &App) -> Html {
     app.state.reference.as_deref().and_then(entry).map_or_else(Html::default, |it| entry_article(app, &it))
 }
 

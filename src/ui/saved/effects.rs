@@ -17,7 +17,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, Overlay, Run};
 
 /// The session that this tab had before a reload, or an empty one.
-pub fn restored_session(services: &Services) -> AppState {
+pub(crate) fn restored_session(services: &Services) -> AppState {
     let memo = storage::memo();
     let state = AppState::from_memo(&memo, &storage::is_held);
     services.vault.count_from(state.next_id());
@@ -34,7 +34,7 @@ fn restore_masks(services: &Services, memo: &str) {
 
 /// Stores the session whenever it changes, and its texts once they have been analysed. Closing the tab deletes both, so it may ask first.
 #[hook]
-pub fn use_keep(app: &App) {
+pub(crate) fn use_keep(app: &App) {
     let starting = app.clone();
     use_effect_with((), move |()| {
         let on_wipe = starting.on(Msg::Keep(KeepMsg::WipedElsewhere));
@@ -123,7 +123,7 @@ async fn list(app: &App) {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SavedAction {
+pub(crate) enum SavedAction {
     /// Saves the current session under a name.
     Save(String),
     /// Opens the session with this key.
@@ -135,7 +135,7 @@ pub enum SavedAction {
 }
 
 /// Performs the action and reports its outcome.
-pub fn act(app: &App, what: SavedAction) {
+pub(crate) fn act(app: &App, what: SavedAction) {
     let app = app.clone();
     spawn_local(async move {
         app.send(Msg::Keep(match carry_out(&app, what).await {

@@ -21,7 +21,7 @@ const MAX_OFFERED: usize = 3;
 const CONTINUE: Text = text!("Continue a saved session", "继续已保存的会话");
 const ALL: Text = text!("All saved sessions", "全部已保存的会话");
 
-pub fn saved_overlay(app: &App) -> Html {
+pub(crate) fn saved_overlay(app: &App) -> Html {
     let keeping = &app.state.keeping;
     let saved = keeping.saved.as_deref().unwrap_or_default();
     let from_file = web_sys::window().and_then(|it| it.location().protocol().ok()).is_some_and(|it| it == "file:");

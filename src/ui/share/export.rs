@@ -40,7 +40,7 @@ extern "C" {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
+pub(crate) enum Format {
     Svg,
     Png,
     Mermaid,
@@ -50,7 +50,7 @@ pub enum Format {
 
 impl Format {
     /// The name on the format's button.
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Svg => "SVG",
             Self::Png => "PNG",
@@ -73,7 +73,7 @@ impl Format {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExportTarget {
+pub(crate) enum ExportTarget {
     Download,
     Clipboard,
 }
@@ -96,7 +96,7 @@ pub(crate) fn saves_file(app: &App, as_page: bool, sharing: Sharing) -> Callback
 }
 
 /// A callback that downloads a drill. The file name does not reveal the cluster.
-pub fn saves_drill(app: &App, made: &Rc<Made>, as_page: bool) -> Callback<MouseEvent> {
+pub(crate) fn saves_drill(app: &App, made: &Rc<Made>, as_page: bool) -> Callback<MouseEvent> {
     let (app, made) = (app.clone(), made.clone());
     Callback::from(move |_| save(&app, "", "drill", &made.payload, as_page))
 }

@@ -14,7 +14,7 @@ use crate::ui::start::shared::open_route;
 use crate::ui::state::msg::Msg;
 
 /// The notice; nothing if no input was shared.
-pub fn shared_notice(app: &App) -> Html {
+pub(crate) fn shared_notice(app: &App) -> Html {
     let summary = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| it.understood());
     let Some(((version, _), summary)) = app.state.shared_by.as_ref().zip(summary) else { return Html::default() };
     if app.state.received.cover.is_private {

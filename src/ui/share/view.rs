@@ -32,7 +32,7 @@ const TYPING_PAUSE: Duration = Duration::from_millis(300);
 /// An assistant gets the log around the proofs of this many incidents.
 const MAX_INCIDENTS_WITH_LOG: usize = 3;
 
-pub fn share_overlay(app: &App) -> Html {
+pub(crate) fn share_overlay(app: &App) -> Html {
     let title = if app.state.overlay == Some(Overlay::Assistant) { share::FOR_ASSISTANT } else { share::SHARE };
     modal(app, "share", title, html! { <ShareDialog app={app.clone()} /> })
 }

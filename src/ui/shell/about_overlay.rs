@@ -7,7 +7,7 @@ use crate::ui::context::App;
 use crate::ui::shell::licences::{Line, PAGE, lines};
 use crate::ui::widgets::modal::modal;
 
-pub fn about_overlay(app: &App) -> Html {
+pub(crate) fn about_overlay(app: &App) -> Html {
     let content = html! {
         <>
             <p>{ app.t(about::WHAT) }</p>

@@ -8,7 +8,7 @@ use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 
 /// The notice. It fades in, so that it does not flash for a small input.
-pub fn busy(app: &App) -> Html {
+pub(crate) fn busy(app: &App) -> Html {
     let bytes: u64 = app.state.inputs.iter().map(|input| input.bytes).sum();
     html! {
         <div class="busy">

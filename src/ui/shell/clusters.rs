@@ -9,7 +9,7 @@ use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 
 /// The bar; nothing for a single cluster.
-pub fn clusters(app: &App) -> Html {
+pub(crate) fn clusters(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.as_ref().filter(|it| it.brief.clusters.len() > 1) else { return Html::default() };
     let button = |(at, name): (usize, &Phrase)| {
         let shown = at == analysis.brief.shown;

@@ -11,7 +11,7 @@ use crate::ui::widgets::command::command_line;
 use crate::ui::worker::fault::{FaultKind, redacted_report};
 
 /// The notice; nothing unless the analysis was cancelled or has failed.
-pub fn fault_notice(app: &App) -> Html {
+pub(crate) fn fault_notice(app: &App) -> Html {
     let again =
         html! { <button type="button" class="button is-primary" onclick={app.on(Msg::Again)}>{ app.t(notice_strings::AGAIN) }</button> };
     match &app.state.run {

@@ -15,14 +15,14 @@ use crate::ui::theme::Theme;
 const DARK: &str = "(prefers-color-scheme: dark)";
 
 /// The first of the browser's languages that the page supports.
-pub fn preferred_lang() -> Lang {
+pub(crate) fn preferred_lang() -> Lang {
     let languages = web_sys::window().map(|window| window.navigator().languages()).unwrap_or_default();
     languages.iter().filter_map(|tag| tag.as_string()).find_map(|tag| Lang::from_tag(&tag)).unwrap_or_default()
 }
 
 /// Keeps `lang` and the document title up to date.
 #[hook]
-pub fn use_document_title(app: &App) {
+pub(crate) fn use_document_title(app: &App) {
     let drill = app.state.drill.as_ref();
     let found = || if drill.is_some() || app.state.view == View::Lesson { None } else { app.state.headline().map(|it| it.title.clone()) };
     let played = || drill.and_then(|it| Some(it.sheet.as_ref()?.briefing.title.clone()));
@@ -38,7 +38,7 @@ pub fn use_document_title(app: &App) {
 
 /// Keeps `data-theme` in sync with the user's choice, and with the system's if the theme follows it.
 #[hook]
-pub fn use_document_theme(theme: Theme) {
+pub(crate) fn use_document_theme(theme: Theme) {
     use_effect_with(theme, |theme| {
         let theme = *theme;
         let query = web_sys::window().and_then(|window| window.match_media(DARK).ok().flatten());

@@ -13,7 +13,7 @@ use crate::ui::widgets::dom::current_route;
 
 /// Updates the URL when the state changes, and the state when the user navigates.
 #[hook]
-pub fn use_fragment(app: &App) {
+pub(crate) fn use_fragment(app: &App) {
     let first = app.clone();
     use_effect_with((), move |()| {
         let app = first;

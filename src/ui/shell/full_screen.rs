@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Whether the stage is in full screen, and a callback that toggles it. Escape also leaves full screen.
 #[hook]
-pub fn use_full_screen() -> (bool, Callback<MouseEvent>) {
+pub(crate) fn use_full_screen() -> (bool, Callback<MouseEvent>) {
     let state = use_state_eq(|| false);
     let full = *state;
     let setter = state.setter();

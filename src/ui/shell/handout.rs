@@ -22,7 +22,7 @@ use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::severity_mark;
 
 /// The printout; nothing unless the browser is printing.
-pub fn handout(app: &App) -> Html {
+pub(crate) fn handout(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone().filter(|it| app.state.printing && it.brief.understood()) else {
         return Html::default();
     };
@@ -71,7 +71,7 @@ fn picture(app: &App, scene: &Sheet) -> Html {
 }
 
 /// Fetches the lines that a printout quotes, because the browser does not wait for them when printing.
-pub fn want_proofs(app: &App) {
+pub(crate) fn want_proofs(app: &App) {
     const MAX_FINDINGS: usize = 300;
     let Some(analysis) = app.state.analysis.clone() else { return };
     let all = analysis.brief.diagnosis.incidents.iter().flat_map(Incident::findings).take(MAX_FINDINGS);

@@ -3,10 +3,10 @@
 use porthole_base::i18n::Text;
 use porthole_base::text;
 
-pub const HEADING: Text = text!("Keyboard shortcuts", "快捷键");
+pub(crate) const HEADING: Text = text!("Keyboard shortcuts", "快捷键");
 
 /// Each shortcut with its description. Two spaces separate keys.
-pub const KEYS: [(&str, Text); 12] = [
+pub(crate) const KEYS: [(&str, Text); 12] = [
     ("n  p", text!("next, previous incident", "下一个、上一个故障")),
     ("1  2  3", text!("architecture, timeline, table", "架构图、时间线、表格")),
     ("/", text!("search the diagram and the reference", "在图中和参考手册中查找")),

@@ -15,7 +15,7 @@ use crate::ui::widgets::focus::focus;
 
 /// Listens for Esc, Backspace, Ctrl+Z, Ctrl+Shift+Z, `n`, `p`, `/`, `?` and the digits that switch views.
 #[hook]
-pub fn use_keys(app: &App) {
+pub(crate) fn use_keys(app: &App) {
     let dispatcher = app.dispatcher.clone();
     use_effect_with((), move |()| {
         let listener = web_sys::window().map(|window| {

@@ -6,7 +6,7 @@ use crate::ui::context::App;
 use crate::ui::shell::key_strings;
 use crate::ui::widgets::modal::modal;
 
-pub fn keys_overlay(app: &App) -> Html {
+pub(crate) fn keys_overlay(app: &App) -> Html {
     let content = html! {
         <dl class="keys">
             { for key_strings::KEYS.iter().map(|(key, what)| html! {

@@ -33,7 +33,7 @@ use crate::ui::state::{Overlay, Run};
 use crate::ui::widgets::clipboard::copy_failure;
 use crate::ui::widgets::focus::focus;
 
-pub fn page(app: &App) -> Html {
+pub(crate) fn page(app: &App) -> Html {
     let drill = app.state.drill.as_ref();
     let screen = match &app.state.analysis {
         _ if drill.is_some() && app.state.reference.is_some() => reference_page(app),

@@ -19,7 +19,7 @@ fn whiten(printing: bool) {
 }
 
 #[hook]
-pub fn use_print(app: &App) {
+pub(crate) fn use_print(app: &App) {
     let dispatcher = app.dispatcher.clone();
     use_effect_with((), move |()| {
         let listeners = web_sys::window().map(|window| {

@@ -23,7 +23,7 @@ use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::whatif::view::whatif;
 use crate::ui::widgets::focus::{use_inspector_focus, use_returning_focus};
 
-pub fn result_screen(app: &App) -> Html {
+pub(crate) fn result_screen(app: &App) -> Html {
     if app.state.has_drawn() {
         want_proofs(app);
     }

@@ -18,7 +18,7 @@ use crate::ui::table::view::table;
 use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::room::Room;
 
-pub fn stage(app: &App) -> Html {
+pub(crate) fn stage(app: &App) -> Html {
     match app.state.picture() {
         // A class covers the stage and measures its own space.
         _ if app.state.class.is_some() => Html::default(),

@@ -30,7 +30,7 @@ const VIEWS: [(View, Text, Option<&str>); 4] = [
 ];
 
 /// The bar. `switch` toggles full screen, and `full` is its current state.
-pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
+pub(crate) fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let shown = match app.state.view {
         View::Lesson if app.state.whatif.is_some() => View::Architecture,

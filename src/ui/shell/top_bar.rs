@@ -27,7 +27,7 @@ use crate::ui::whatif::view::way_in;
 use crate::ui::widgets::menu::{Menu, item};
 use crate::ui::worker::report_summary::ReportSummary;
 
-pub fn top_bar(app: &App) -> Html {
+pub(crate) fn top_bar(app: &App) -> Html {
     // A drill hides the user's own inputs.
     let plays = app.state.drill.is_some();
     let has_input = !plays && !app.state.inputs.is_empty();

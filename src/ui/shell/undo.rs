@@ -12,7 +12,7 @@ use crate::ui::state::AppState;
 use crate::ui::state::msg::Msg;
 
 /// The notice about the last removal. While it is shown, it has the only Undo or Redo.
-pub fn undo(app: &App) -> Html {
+pub(crate) fn undo(app: &App) -> Html {
     let Some((what, label, action)) = notice(&app.state) else { return Html::default() };
     html! {
         <div class="toast" role="status">
@@ -24,7 +24,7 @@ pub fn undo(app: &App) -> Html {
 }
 
 /// Undo and Redo beside the receipt.
-pub fn undo_buttons(app: &App) -> Html {
+pub(crate) fn undo_buttons(app: &App) -> Html {
     let state = &app.state;
     html! {
         if notice(state).is_none() {
@@ -54,7 +54,7 @@ fn notice(state: &AppState) -> Option<(Text, Text, Msg)> {
 }
 
 /// The warning that something will not survive a reload.
-pub fn unkept(app: &App) -> Html {
+pub(crate) fn unkept(app: &App) -> Html {
     let Some(why) = &app.state.keeping.unkept else { return Html::default() };
     html! {
         <div class="unkept" role="status">

@@ -31,7 +31,7 @@ pub(crate) fn input_count(app: &App) -> Phrase {
 }
 
 /// The chips, newest first, grouped by input. The files of a folder form one group.
-pub fn chips(app: &App) -> Html {
+pub(crate) fn chips(app: &App) -> Html {
     let sources = app.state.analysis.as_ref().filter(|_| app.state.run == Run::Idle).map(|analysis| &*analysis.brief.sources);
     let mut first = 0;
     let groups = app.state.inputs.chunk_by(|a, b| a.folder().is_some() && a.folder() == b.folder()).map(|group| {

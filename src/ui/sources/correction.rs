@@ -39,7 +39,7 @@ const KINDS: &[&str] = &[
 ];
 
 /// The suggestion lists that all correction forms share. Render them once.
-pub fn correction_lists(app: &App) -> Html {
+pub(crate) fn correction_lists(app: &App) -> Html {
     let clusters = app.state.analysis.iter().flat_map(|it| it.brief.handles.clone());
     html! {
         <>
@@ -50,7 +50,7 @@ pub fn correction_lists(app: &App) -> Html {
 }
 
 /// The user's correction of a block, if any.
-pub fn correction_of_block<'a>(app: &'a App, source: &str, block: &BlockReport) -> Option<&'a CorrectedFields> {
+pub(crate) fn correction_of_block<'a>(app: &'a App, source: &str, block: &BlockReport) -> Option<&'a CorrectedFields> {
     let corrections = &app.state.wish.corrections;
     corrections.iter().find(|it| it.source == source && it.line == block.lines.0).map(|it| &it.told)
 }
@@ -69,7 +69,7 @@ const CLUSTER: Field =
     (|fields, text| fields.cluster = Some(text).filter(|it| !it.is_empty()).map(str::to_owned), |fields| fields.cluster.clone());
 
 /// The form. Its fields use `defaultValue`, because Yew would reset `value` on every render and discard what is being typed.
-pub fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
+pub(crate) fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
     let current = correction_of_block(app, source, block);
     let on_correct = {
         let (source, line) = (source.to_owned(), block.lines.0);

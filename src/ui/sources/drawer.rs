@@ -17,7 +17,7 @@ const MAX_CARDS: usize = 8;
 const MAX_SOURCES: usize = 1_000;
 
 /// The drawer; nothing while it is closed.
-pub fn drawer(app: &App) -> Html {
+pub(crate) fn drawer(app: &App) -> Html {
     let (Some(place), Some(analysis)) = (app.state.drawer, app.state.analysis.clone()) else { return Html::default() };
     let source = usize::try_from(place.source).ok().and_then(|index| analysis.brief.sources.get(index));
     let all = &analysis.brief.sources;

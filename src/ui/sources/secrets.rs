@@ -15,7 +15,7 @@ use crate::ui::state::msg::Msg;
 const MAX_SOURCES: usize = 12;
 
 /// The notice; nothing if there are no secrets or the user has acknowledged them.
-pub fn secrets_card(app: &App) -> Html {
+pub(crate) fn secrets_card(app: &App) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let found = &app.state.secrets;
     let count = count(found);

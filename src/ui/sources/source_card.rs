@@ -27,7 +27,7 @@ const MAX_PREVIEWS: usize = 12;
 const PREVIEW_LINES: u32 = 4;
 
 /// A source on one line, for long lists: what it contains, or why it was not read.
-pub fn source_row(app: &App, place: usize, source: &SourceReport) -> Html {
+pub(crate) fn source_row(app: &App, place: usize, source: &SourceReport) -> Html {
     let index = u32::try_from(place).unwrap_or(u32::MAX);
     let known: Vec<&BlockReport> = source.blocks.iter().filter(|block| block.format != "unknown").collect();
     let what = match known.as_slice() {
@@ -45,7 +45,7 @@ pub fn source_row(app: &App, place: usize, source: &SourceReport) -> Html {
 }
 
 /// The card of the source with this index in the report.
-pub fn source_card(app: &App, place: usize) -> Html {
+pub(crate) fn source_card(app: &App, place: usize) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let Some(source) = analysis.brief.sources.get(place) else { return Html::default() };
     let index = u32::try_from(place).unwrap_or(u32::MAX);

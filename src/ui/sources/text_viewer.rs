@@ -21,7 +21,7 @@ const PAGE_LINES: u32 = 500_000;
 const MAX_MARKED_LINES: u32 = 6;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct TextViewerProps {
+pub(crate) struct TextViewerProps {
     pub app: App,
     /// The source and the lines to mark.
     pub place: Place,
@@ -30,7 +30,7 @@ pub struct TextViewerProps {
 }
 
 #[component]
-pub fn TextViewer(props: &TextViewerProps) -> Html {
+pub(crate) fn TextViewer(props: &TextViewerProps) -> Html {
     let app = &props.app;
     let node = use_node_ref();
     // The current page, and its rows to render.

@@ -9,7 +9,7 @@ use crate::ui::start::strings as start;
 use crate::ui::start::view::command_list;
 use crate::ui::widgets::modal::modal;
 
-pub fn add_overlay(app: &App) -> Html {
+pub(crate) fn add_overlay(app: &App) -> Html {
     let content = html! {
         <>
             <InputArea app={app.clone()} />

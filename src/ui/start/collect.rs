@@ -9,12 +9,12 @@ use crate::ui::widgets::command::long_command;
 use crate::ui::widgets::prose::prose;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct CollectPanelProps {
+pub(crate) struct CollectPanelProps {
     pub app: App,
 }
 
 #[component]
-pub fn CollectPanel(CollectPanelProps { app }: &CollectPanelProps) -> Html {
+pub(crate) fn CollectPanel(CollectPanelProps { app }: &CollectPanelProps) -> Html {
     let chosen = use_state(usual_shell);
     let tab = |shell: Shell| {
         let choose = chosen.setter();

@@ -19,7 +19,7 @@ use crate::ui::state::msg::Msg;
 
 /// Shows the drop target during a drag, and adds what is dropped.
 #[hook]
-pub fn use_drop(app: &App) {
+pub(crate) fn use_drop(app: &App) {
     let app = app.clone();
     use_effect_with((app.lang(), is_comparing(&app)), move |_| {
         let listeners = web_sys::window().map(|window| {

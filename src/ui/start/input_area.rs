@@ -12,13 +12,13 @@ use crate::ui::start::strings as start;
 use crate::ui::state::msg::Msg;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct InputAreaProps {
+pub(crate) struct InputAreaProps {
     pub app: App,
 }
 
 /// The field with its buttons. A paste into the empty field is analysed at once. Typed text outlasts the dialog.
 #[component]
-pub fn InputArea(props: &InputAreaProps) -> Html {
+pub(crate) fn InputArea(props: &InputAreaProps) -> Html {
     let app = &props.app;
     let text = app.state.typed.clone();
     let file_input = use_node_ref();

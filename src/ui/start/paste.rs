@@ -30,7 +30,7 @@ extern "C" {
 
 /// Handles pastes outside text fields.
 #[hook]
-pub fn use_paste(app: &App) {
+pub(crate) fn use_paste(app: &App) {
     let app = app.clone();
     use_effect_with((app.lang(), is_comparing(&app)), move |_| {
         let options = EventListenerOptions::enable_prevent_default();
@@ -50,7 +50,7 @@ pub fn use_paste(app: &App) {
 }
 
 /// Adds the files or the text of a paste, and prevents the browser from inserting them.
-pub fn take_paste(app: &App, event: &ClipboardEvent) {
+pub(crate) fn take_paste(app: &App, event: &ClipboardEvent) {
     let Some(data) = event.clipboard_data() else { return };
     let files = named_files(data.files());
     if !files.is_empty() {
@@ -73,7 +73,7 @@ fn is_only_command(text: &str) -> bool {
 }
 
 /// Adds a text, or opens it if it is a shared form. An empty text is ignored.
-pub fn take_text(app: &App, text: &str) {
+pub(crate) fn take_text(app: &App, text: &str) {
     if is_only_command(text) && !is_only_shared(text) {
         app.send(Msg::CommandPasted(vec![keep_paste(app, text)]));
     } else if !text.is_empty() {

@@ -25,7 +25,7 @@ const HEIGHT: u32 = 430;
 const MARGINS: u32 = 34;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct StartPreviewProps {
+pub(crate) struct StartPreviewProps {
     pub app: App,
 }
 
@@ -38,7 +38,7 @@ enum Preview {
 
 /// The headline and the drawing as one button, which opens the same text as a paste.
 #[component]
-pub fn StartPreview(props: &StartPreviewProps) -> Html {
+pub(crate) fn StartPreview(props: &StartPreviewProps) -> Html {
     let app = &props.app;
     let preview = use_state(|| Preview::Loading);
     let (client, setter) = (app.services.client.clone(), preview.setter());

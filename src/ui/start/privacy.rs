@@ -7,7 +7,7 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::start::strings as start;
 use crate::ui::widgets::prose::prose;
 
-pub fn privacy(app: &App) -> Html {
+pub(crate) fn privacy(app: &App) -> Html {
     html! {
         <section class="start-panel" aria-labelledby="privacy">
             <h2 id="privacy">{ icon(Glyph::Lock) }{ app.t(start::PRIVATE) }</h2>

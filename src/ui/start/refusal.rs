@@ -10,7 +10,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 
 /// The notice; nothing if no input was rejected.
-pub fn refusal(app: &App) -> Html {
+pub(crate) fn refusal(app: &App) -> Html {
     if let Some(why) = &app.state.pastes.refusal {
         return html! {
             <div class="notice is-look is-refusal" role="alert">

@@ -39,7 +39,7 @@ pub(crate) fn has_payload() -> bool {
 
 /// At startup, opens the payload in the URL or the one embedded in the page.
 #[hook]
-pub fn use_shared(app: &App) {
+pub(crate) fn use_shared(app: &App) {
     let app = app.clone();
     use_effect_with((), move |()| {
         let route = current_route();
@@ -55,7 +55,7 @@ pub fn use_shared(app: &App) {
 }
 
 /// Opens the payload of the link in the address bar, unless it is already open.
-pub fn open_link(app: &App, payload: &Rc<str>) {
+pub(crate) fn open_link(app: &App, payload: &Rc<str>) {
     open(app, payload, current_route(), true);
 }
 

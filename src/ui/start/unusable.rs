@@ -21,7 +21,7 @@ use crate::ui::widgets::stop_notice::stop_notice;
 
 const MAX_SOURCES: usize = 12;
 
-pub fn unusable(app: &App) -> Html {
+pub(crate) fn unusable(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     if is_complaint(analysis.brief.sources.iter().flat_map(|source| &source.blocks)) {
         return complaint(app);

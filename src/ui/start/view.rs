@@ -28,7 +28,7 @@ use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::prose::prose;
 
 /// The suggested commands, each with what it shows.
-pub const COMMANDS: [(&str, Text); 4] = [
+pub(crate) const COMMANDS: [(&str, Text); 4] = [
     ("kubectl get nodes -o wide", start::NODES_WHY),
     ("kubectl get pods -A -o wide", start::PODS_WHY),
     ("kubectl cluster-info", start::INFO_WHY),
@@ -38,7 +38,7 @@ pub const COMMANDS: [(&str, Text); 4] = [
 /// The picture beside it is drawn from this command's output.
 const FIRST_COMMAND: &str = "kubectl get pods -A -o wide";
 
-pub fn start(app: &App) -> Html {
+pub(crate) fn start(app: &App) -> Html {
     html! {
         <main key="start" class="start" id="main" tabindex="-1">
             <div class="start-hero">
@@ -76,7 +76,7 @@ fn input_kinds(app: &App) -> Html {
 }
 
 /// The example cards. In the comparison dialog, the chosen example becomes the second output.
-pub fn examples(app: &App) -> Html {
+pub(crate) fn examples(app: &App) -> Html {
     // The start page draws the bookshop, and has nothing to compare yet.
     let is_offered = |example: &&Example| app.state.overlay.is_some() || example.earlier.is_empty() && example.files != [PREVIEW];
     html! {
@@ -88,7 +88,7 @@ pub fn examples(app: &App) -> Html {
 }
 
 /// The list of [`COMMANDS`].
-pub fn command_list(app: &App) -> Html {
+pub(crate) fn command_list(app: &App) -> Html {
     html! {
         <ul class="command-list">
             { for COMMANDS.iter().map(|(command, why)| html! {

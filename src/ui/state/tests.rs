@@ -21,15 +21,15 @@ use crate::ui::state::msg::Turn;
 use crate::ui::worker::fault::FaultKind;
 use crate::ui::worker::report_summary::ReportSummary;
 
-pub fn input(id: u32, name: &str, bytes: u64) -> Input {
+pub(crate) fn input(id: u32, name: &str, bytes: u64) -> Input {
     Input { id, name: name.to_owned(), bytes, origin: Origin::Paste }
 }
 
-pub fn state_after(state: &AppState, msgs: impl IntoIterator<Item = Msg>) -> AppState {
+pub(crate) fn state_after(state: &AppState, msgs: impl IntoIterator<Item = Msg>) -> AppState {
     msgs.into_iter().fold(state.clone(), |state, msg| update(&state, msg))
 }
 
-pub fn with_inputs() -> AppState {
+pub(crate) fn with_inputs() -> AppState {
     state_after(&AppState::default(), [Msg::Offered(vec![input(1, "paste", 10), input(2, "paste", 20)])])
 }
 
@@ -40,14 +40,14 @@ fn part(id: PartId, objects: Vec<ObjectRef>) -> Part {
 }
 
 /// A result with one node in its scene and one source of three lines.
-pub fn analysis(run: u32) -> Rc<Analysis> {
+pub(crate) fn analysis(run: u32) -> Rc<Analysis> {
     let source = SourceReport { input: 0, name: "paste".to_owned(), bytes: 12, lines: 3, blocks: Vec::new(), problem: None };
     let brief = ReportSummary { sources: vec![source].into(), ..ReportSummary::default() };
     let scene = Scene { parts: vec![part(PartId::Node("a".to_owned()), vec![ObjectRef::node("a")])], ..Scene::default() };
     Rc::new(Analysis::new(run, (brief, scene), false))
 }
 
-pub fn analysed() -> AppState {
+pub(crate) fn analysed() -> AppState {
     let state = with_inputs();
     let run = state.run_no;
     state_after(&state, [Msg::Analysed(analysis(run), Answers::default())])

@@ -4,18 +4,18 @@ use porthole_base::i18n::{Phrase, Text, thousands};
 use porthole_base::{phrase, text};
 
 /// The table's accessible name.
-pub const NAME: Text = text!("Objects. Use the arrow keys to move and Enter for details.", "对象列表。方向键移动，回车键查看说明。");
-pub const KIND: Text = text!("Kind", "类型");
-pub const FILTER: Text = text!("Filter", "筛选");
-pub const FILTER_HINT: Text = text!("name, namespace, node, status, label, image", "名称、命名空间、节点、状态、标签、镜像");
-pub const STATE: Text = text!("State", "状态");
-pub const FINDING: Text = text!("Worst finding", "最严重的问题");
-pub const NOTHING: Text = text!("No matching rows.", "没有符合条件的行。");
+pub(crate) const NAME: Text = text!("Objects. Use the arrow keys to move and Enter for details.", "对象列表。方向键移动，回车键查看说明。");
+pub(crate) const KIND: Text = text!("Kind", "类型");
+pub(crate) const FILTER: Text = text!("Filter", "筛选");
+pub(crate) const FILTER_HINT: Text = text!("name, namespace, node, status, label, image", "名称、命名空间、节点、状态、标签、镜像");
+pub(crate) const STATE: Text = text!("State", "状态");
+pub(crate) const FINDING: Text = text!("Worst finding", "最严重的问题");
+pub(crate) const NOTHING: Text = text!("No matching rows.", "没有符合条件的行。");
 /// The state of an object that has no finding and no health of its own.
-pub const NO_FINDING: Text = text!("no finding", "未发现问题");
+pub(crate) const NO_FINDING: Text = text!("no finding", "未发现问题");
 
 /// `12 rows`, or `3 of 12 rows` with a filter.
-pub fn rows_shown(total: u32, all: u32) -> Phrase {
+pub(crate) fn rows_shown(total: u32, all: u32) -> Phrase {
     let (total, all) = (thousands(u64::from(total)), thousands(u64::from(all)));
     if total == all {
         phrase!("{n} ‹row|rows›", "共 {n} 行", n = all)

@@ -29,16 +29,16 @@ const STATE_WIDTH: u32 = 17;
 const FINDING_WIDTH: u32 = 60;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct TableProps {
+pub(crate) struct TableProps {
     pub app: App,
 }
 
-pub fn table(app: &App) -> Html {
+pub(crate) fn table(app: &App) -> Html {
     html! { <Table app={app.clone()} /> }
 }
 
 #[component]
-pub fn Table(props: &TableProps) -> Html {
+pub(crate) fn Table(props: &TableProps) -> Html {
     let app = &props.app;
     let node = use_node_ref();
     let state = &app.state.table;
@@ -203,7 +203,7 @@ fn row(app: &App, row: &Row, order: &[usize], at: u32) -> Html {
 }
 
 /// The icon and label of a health.
-pub fn state(app: &App, health: Option<Health>) -> Html {
+pub(crate) fn state(app: &App, health: Option<Health>) -> Html {
     let Some(health) = health else { return html! { <span class="soft">{ app.t(strings::NO_FINDING) }</span> } };
     let glyph = match health {
         Health::Ok => Glyph::Ok,

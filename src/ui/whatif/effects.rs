@@ -14,7 +14,7 @@ const TICK_MS: u32 = 300;
 
 /// Scrolls the current moment into view, unless that would scroll the whole page and hide the diagram.
 #[hook]
-pub fn use_moment_in_view(app: &App) {
+pub(crate) fn use_moment_in_view(app: &App) {
     let begun = app.state.whatif.as_ref().zip(app.state.course()).map(|(it, course)| begun(&course, it.at));
     use_effect_with(begun, |begun| {
         if begun.is_some() && !page_scrolls() {
@@ -25,7 +25,7 @@ pub fn use_moment_in_view(app: &App) {
 
 /// Sends ticks while the clock is running.
 #[hook]
-pub fn use_clock(app: &App) {
+pub(crate) fn use_clock(app: &App) {
     let dispatcher = app.dispatcher.clone();
     use_effect_with(app.state.whatif.as_ref().is_some_and(|it| it.runs), move |runs| {
         let ticking = runs.then(|| Interval::new(TICK_MS, move || dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::Tick))));

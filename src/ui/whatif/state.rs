@@ -72,12 +72,12 @@ fn stops(course: &Course) -> Vec<u32> {
     stops
 }
 
-pub fn last_tick(course: &Course) -> u32 {
+pub(crate) fn last_tick(course: &Course) -> u32 {
     u32::try_from(stops(course).len().saturating_sub(1)).unwrap_or_default() * TICKS_PER_MOMENT
 }
 
 /// The seconds since the failure at a tick, interpolated between moments.
-pub fn seconds(course: &Course, tick: u32) -> u32 {
+pub(crate) fn seconds(course: &Course, tick: u32) -> u32 {
     let stops = stops(course);
     let at = (tick / TICKS_PER_MOMENT) as usize;
     let from = stops.get(at).or(stops.last()).copied().unwrap_or_default();
@@ -86,13 +86,13 @@ pub fn seconds(course: &Course, tick: u32) -> u32 {
 }
 
 /// The tick at which a moment begins.
-pub fn tick_of(course: &Course, moment: &Moment) -> u32 {
+pub(crate) fn tick_of(course: &Course, moment: &Moment) -> u32 {
     let at = stops(course).iter().position(|it| *it == moment.from).unwrap_or_default();
     u32::try_from(at).unwrap_or_default() * TICKS_PER_MOMENT
 }
 
 /// How many moments have begun at a tick.
-pub fn begun(course: &Course, tick: u32) -> usize {
+pub(crate) fn begun(course: &Course, tick: u32) -> usize {
     let now = seconds(course, tick);
     course.moments.iter().take_while(|it| it.from <= now).count()
 }

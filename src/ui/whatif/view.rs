@@ -29,7 +29,7 @@ fn send(app: &App, msg: WhatIfMsg) -> Callback<MouseEvent> {
 }
 
 /// The column, which replaces the findings: the outcome, the clock and the choice of failures.
-pub fn whatif(app: &App, it: &WhatIf) -> Html {
+pub(crate) fn whatif(app: &App, it: &WhatIf) -> Html {
     let course = app.state.course();
     let chooses = it.failures.is_empty();
     let title = course.as_ref().filter(|_| !chooses).map_or_else(|| app.t(strings::HEADING).into(), |course| app.p(&course.title));
@@ -227,7 +227,7 @@ pub(crate) fn weak(app: &App) -> Html {
 }
 
 /// The inspector's buttons that simulate a failure of a part.
-pub fn what_can_happen(app: &App, part: &PartId) -> Html {
+pub(crate) fn what_can_happen(app: &App, part: &PartId) -> Html {
     let all = Failure::of_part(part);
     if all.is_empty() {
         return Html::default();
@@ -245,7 +245,7 @@ pub fn what_can_happen(app: &App, part: &PartId) -> Html {
 }
 
 /// The menu item that enters or leaves what-if mode.
-pub fn way_in(app: &App) -> Html {
+pub(crate) fn way_in(app: &App) -> Html {
     let open = app.state.whatif.is_some();
     let msg = if open { WhatIfMsg::End } else { WhatIfMsg::Open };
     html! { <button type="button" id="tab-whatif" aria-pressed={open.to_string()} onclick={send(app, msg)}>{ app.t(strings::TAB) }</button> }

@@ -11,7 +11,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
 /// The close button in the corner of a page.
-pub fn close_button(app: &App, msg: Msg) -> Html {
+pub(crate) fn close_button(app: &App, msg: Msg) -> Html {
     html! {
         <button type="button" class="icon-button details-close" onclick={app.on(msg)} aria-label={app.t(page::CLOSE)} title={app.t(page::CLOSE)}>
             { icon(Glyph::Close) }
@@ -20,7 +20,7 @@ pub fn close_button(app: &App, msg: Msg) -> Html {
 }
 
 /// A callback that selects a part. The clicked link disappears, so the focus moves to the inspector first.
-pub fn select_part(app: &App, part: PartId) -> Callback<MouseEvent> {
+pub(crate) fn select_part(app: &App, part: PartId) -> Callback<MouseEvent> {
     app.on_with(move |_: MouseEvent| {
         focus(INSPECTOR);
         Msg::Select(Some(part.clone()))

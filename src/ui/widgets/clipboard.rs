@@ -31,12 +31,12 @@ extern "C" {
 }
 
 /// Copies the text, also on plain HTTP, and returns whether that worked. The caller reports the outcome.
-pub async fn write(text: &str) -> bool {
+pub(crate) async fn write(text: &str) -> bool {
     JsFuture::from(start_copy(text)).await.is_ok_and(|copied| copied.is_truthy())
 }
 
 /// A callback that copies the text.
-pub fn copies(app: &App, text: Rc<str>) -> Callback<MouseEvent> {
+pub(crate) fn copies(app: &App, text: Rc<str>) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |event: MouseEvent| {
         event.stop_propagation();
@@ -45,7 +45,7 @@ pub fn copies(app: &App, text: Rc<str>) -> Callback<MouseEvent> {
 }
 
 /// Copies the text. `name` identifies the button that then shows "Copied".
-pub fn copy(app: &App, text: &str, name: Rc<str>) {
+pub(crate) fn copy(app: &App, text: &str, name: Rc<str>) {
     let (text, dispatcher) = (text.to_owned(), app.dispatcher.clone());
     spawn_local(async move {
         if write(&text).await {

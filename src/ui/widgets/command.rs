@@ -14,7 +14,7 @@ use crate::ui::widgets::clipboard::copies;
 use crate::ui::widgets::prose::{prose, unbroken};
 
 /// One command.
-pub fn command_line(app: &App, command: &str) -> Html {
+pub(crate) fn command_line(app: &App, command: &str) -> Html {
     // Copy exactly what is displayed, so that no invisible character reaches a terminal.
     let command = reveal_for_page(command);
     html! { <div class="command"><code>{ unbroken(&command) }</code>{ copy_button(app, &command, &command) }</div> }
@@ -42,7 +42,7 @@ fn copy_button(app: &App, command: &str, name: &str) -> Html {
 }
 
 /// Commands with their purpose. Consecutive commands that run in the same place share a heading.
-pub fn steps(app: &App, steps: &[Step]) -> Html {
+pub(crate) fn steps(app: &App, steps: &[Step]) -> Html {
     let mut place = None;
     let items = steps.iter().map(|step| {
         // A kubectl command needs a heading only after a command that runs on a node.

@@ -36,7 +36,7 @@ fn first_line(app: &App, evidence: &Evidence) -> (u32, Option<String>) {
 }
 
 /// One line with its number and, if `with_note` is set, the note below it.
-pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
+pub(crate) fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
     let (first, text) = first_line(app, evidence);
     let text = text.map_or_else(|| html! { { app.t(sources::LOADING) } }, |text| marked(&shorten_quote(text.trim(), MAX_QUOTE_BYTES)));
     let note = app.p(&evidence.note);
@@ -80,7 +80,7 @@ pub(crate) fn short_proofs(app: &App, answer: &ShortAnswer<'_>) -> Html {
 }
 
 /// The most informative of these lines as a plain quote, with its note.
-pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
+pub(crate) fn proof(app: &App, evidence: &[Evidence]) -> Html {
     let Some(evidence) = evidence.iter().find(|it| has_highlights(app, it)).or_else(|| evidence.first()) else { return Html::default() };
     let note = app.p(&evidence.note);
     let quote = match first_line(app, evidence).1.as_deref().map(str::trim) {
@@ -104,7 +104,7 @@ const MAX_FIELD_LEN: usize = 40;
 const MAX_NARROW_COLUMNS: usize = 8;
 
 /// The line without its number, for a class.
-pub fn quoted(app: &App, evidence: &Evidence) -> Html {
+pub(crate) fn quoted(app: &App, evidence: &Evidence) -> Html {
     let (_, Some(text)) = first_line(app, evidence) else { return Html::default() };
     // A table header or a bare command proves only that something is absent, which the note says.
     if text.starts_with("NAME") || !text.trim().contains([' ', '=']) {
@@ -139,7 +139,7 @@ fn has_highlights(app: &App, evidence: &Evidence) -> bool {
 }
 
 /// The first `shown` lines, with the rest in a fold. `with_notes` adds the note below each.
-pub fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes: bool) -> Html {
+pub(crate) fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes: bool) -> Html {
     // If all lines with highlights would be folded away, move the first one to the top.
     let mut evidence = evidence.to_vec();
     if let Some(at) = evidence.iter().position(|it| has_highlights(app, it)).filter(|at| *at >= shown) {
@@ -161,6 +161,6 @@ pub fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes:
 }
 
 /// Splits a row into cells at runs of two or more spaces.
-pub fn cells(line: &str) -> Vec<&str> {
+pub(crate) fn cells(line: &str) -> Vec<&str> {
     cells_of(line).collect()
 }

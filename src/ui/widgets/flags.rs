@@ -11,7 +11,7 @@ use crate::ui::shell::strings as page;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
 
-pub fn flags(app: &App, flags: &[FlagNote]) -> Html {
+pub(crate) fn flags(app: &App, flags: &[FlagNote]) -> Html {
     html! {
         <section class="flags">
             <h3>{ app.t(details::FLAGS) }<span class="count">{ flags.len() }</span></h3>

@@ -10,7 +10,7 @@ use crate::ui::widgets::dom::element;
 use crate::ui::widgets::modal;
 
 /// Focuses the element with this id, if there is one.
-pub fn focus(id: &str) {
+pub(crate) fn focus(id: &str) {
     if let Some(element) = element(id).and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
         // If the element is not focusable, the focus stays where it is.
         let _ = element.focus();
@@ -19,7 +19,7 @@ pub fn focus(id: &str) {
 
 /// Focuses a dialog when it opens, and restores the focus when it closes.
 #[hook]
-pub fn use_layer_focus(layer: Option<Overlay>) {
+pub(crate) fn use_layer_focus(layer: Option<Overlay>) {
     use_effect_with(layer, |layer| {
         let before = layer.and_then(|_| focused());
         if layer.is_some() {
@@ -33,7 +33,7 @@ pub fn use_layer_focus(layer: Option<Overlay>) {
 
 /// The inspector covers the left column. If the focus was there, it moves into the inspector, and back when that closes.
 #[hook]
-pub fn use_inspector_focus(open: bool) {
+pub(crate) fn use_inspector_focus(open: bool) {
     use_effect_with(open, |open| {
         let before = focused().filter(|_| *open);
         let in_column = before.as_ref().filter(|it| matches!(it.closest(".result > .column:not(.details)"), Ok(Some(_))));
@@ -77,7 +77,7 @@ fn focused() -> Option<HtmlElement> {
 
 /// After a paste into the field of a command, focuses the field of the next one. `run` is that of the result on the screen.
 #[hook]
-pub fn use_reply_focus(run: Option<u32>, is_from_field: bool) {
+pub(crate) fn use_reply_focus(run: Option<u32>, is_from_field: bool) {
     use_effect_with(run, move |_| {
         let document = web_sys::window().and_then(|window| window.document()).filter(|_| is_from_field && is_focus_lost());
         if let Some(document) = document {
@@ -91,7 +91,7 @@ pub fn use_reply_focus(run: Option<u32>, is_from_field: bool) {
 
 /// Focuses the heading of a reference entry when it opens.
 #[hook]
-pub fn use_entry_focus(entry: Option<String>) {
+pub(crate) fn use_entry_focus(entry: Option<String>) {
     use_effect_with(entry, |entry| {
         if entry.is_some() {
             focus(REFERENCE_HEADING);

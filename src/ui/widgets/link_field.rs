@@ -18,10 +18,10 @@ use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;
 
 /// A link, and whether it is a full URL that others can open.
-pub type Address = (Rc<str>, bool);
+pub(crate) type Address = (Rc<str>, bool);
 
 /// The full URL of a route, or only its fragment if the page has no address.
-pub fn whole(route: &Route) -> Address {
+pub(crate) fn whole(route: &Route) -> Address {
     let page = page_address();
     (format!("{}{}", page.as_deref().unwrap_or_default(), route.fragment()).into(), page.is_some())
 }

@@ -10,7 +10,7 @@ use crate::ui::widgets::dom::element;
 use crate::ui::widgets::focus::focus;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct MenuProps {
+pub(crate) struct MenuProps {
     /// The menu's id, also used as a CSS class. Its button has the id `<id>-open`.
     pub id: &'static str,
     /// The icon of the button.
@@ -23,7 +23,7 @@ pub struct MenuProps {
 
 /// The button and its items. It closes on Escape, on a choice, and on a click or focus elsewhere.
 #[component]
-pub fn Menu(props: &MenuProps) -> Html {
+pub(crate) fn Menu(props: &MenuProps) -> Html {
     let id = props.id;
     use_effect_with(id, move |_| {
         let listeners = web_sys::window().map(|window| {
@@ -61,7 +61,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     }
 }
 
-pub fn item(glyph: Glyph, label: &'static str, onclick: Callback<MouseEvent>) -> Html {
+pub(crate) fn item(glyph: Glyph, label: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="menu-item" {onclick}>{ icon(glyph) }{ label }</button> }
 }
 

@@ -9,10 +9,10 @@ use crate::ui::shell::strings as page;
 use crate::ui::state::msg::Msg;
 
 /// The id of the dialog element.
-pub const ID: &str = "modal";
+pub(crate) const ID: &str = "modal";
 
 /// The dialog, which Esc or a click outside closes. `key` distinguishes one dialog from another.
-pub fn modal(app: &App, key: &'static str, title: Text, content: Html) -> Html {
+pub(crate) fn modal(app: &App, key: &'static str, title: Text, content: Html) -> Html {
     let title = app.t(title);
     let close = app.on(Msg::Overlay(None));
     html! {

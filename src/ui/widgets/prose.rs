@@ -9,15 +9,15 @@ use yew::prelude::*;
 const MAX_WORD_LEN: usize = 28;
 
 /// The reference entries that a text is about or has already linked.
-pub type Seen = RefCell<Vec<&'static str>>;
+pub(crate) type Seen = RefCell<Vec<&'static str>>;
 
 /// Renders a sentence. If its backticks are unbalanced, it is rendered verbatim.
-pub fn prose(sentence: &str) -> Html {
+pub(crate) fn prose(sentence: &str) -> Html {
     set(sentence, |piece| html! { { piece.to_owned() } })
 }
 
 /// Like [`prose`], with links to the reference. Do not use it inside a button.
-pub fn linked(sentence: &str, seen: &Seen) -> Html {
+pub(crate) fn linked(sentence: &str, seen: &Seen) -> Html {
     set(sentence, |piece| {
         let pieces = terms::linked(piece, &mut seen.borrow_mut()).into_iter();
         pieces.map(|(text, id)| id.map_or_else(|| html! { { text.to_owned() } }, |id| link(id, text))).collect()
@@ -25,7 +25,7 @@ pub fn linked(sentence: &str, seen: &Seen) -> Html {
 }
 
 /// A link to a reference entry.
-pub fn link(id: &str, text: &str) -> Html {
+pub(crate) fn link(id: &str, text: &str) -> Html {
     html! { <a href={["#ref=", id].concat()}>{ text.to_owned() }</a> }
 }
 

@@ -8,7 +8,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::resize::ResizeListener;
 
 #[derive(Properties, PartialEq)]
-pub struct RoomProps {
+pub(crate) struct RoomProps {
     pub app: App,
     /// The factor by which the text is enlarged.
     #[prop_or(1.0)]
@@ -19,7 +19,7 @@ pub struct RoomProps {
 
 /// Fills its parent, and reports its size whenever that changes. Only one may be mounted at a time.
 #[component]
-pub fn Room(props: &RoomProps) -> Html {
+pub(crate) fn Room(props: &RoomProps) -> Html {
     let node = use_node_ref();
     let (app, room, zoom) = (props.app.clone(), node.clone(), props.zoom);
     use_effect_with(zoom.to_bits(), move |_| {

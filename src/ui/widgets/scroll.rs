@@ -10,7 +10,7 @@ use crate::ui::widgets::dom::element;
 
 /// Scrolls to the chosen incident when it changes or its column appears.
 #[hook]
-pub fn use_incident_in_view(state: &AppState) {
+pub(crate) fn use_incident_in_view(state: &AppState) {
     let chosen = state.incident.filter(|_| state.tracing && state.view == View::Architecture && state.analysis.is_some());
     use_effect_with(chosen, |chosen| {
         // Scrolling forces a layout, which must not delay the request for the incident's diagram.
@@ -20,7 +20,7 @@ pub fn use_incident_in_view(state: &AppState) {
 }
 
 /// Scrolls as little as needed to show the element with this id.
-pub fn scroll_near(id: &str) {
+pub(crate) fn scroll_near(id: &str) {
     if let Some(element) = element(id) {
         let options = web_sys::ScrollIntoViewOptions::new();
         options.set_block(web_sys::ScrollLogicalPosition::Nearest);
@@ -29,7 +29,7 @@ pub fn scroll_near(id: &str) {
 }
 
 /// Whether the page is taller than the window.
-pub fn page_scrolls() -> bool {
+pub(crate) fn page_scrolls() -> bool {
     let root = web_sys::window().and_then(|window| window.document()).and_then(|document| document.document_element());
     root.is_some_and(|root| root.scroll_height() > root.client_height() + 1)
 }

@@ -9,7 +9,7 @@ use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;
 
-pub const fn severity_text(severity: Severity) -> Text {
+pub(crate) const fn severity_text(severity: Severity) -> Text {
     match severity {
         Severity::Critical => incidents::CRITICAL,
         Severity::Warning => incidents::WARNING,
@@ -17,7 +17,7 @@ pub const fn severity_text(severity: Severity) -> Text {
     }
 }
 
-pub const fn severity_class(severity: Severity) -> &'static str {
+pub(crate) const fn severity_class(severity: Severity) -> &'static str {
     match severity {
         Severity::Critical => "is-broken",
         Severity::Warning => "is-look",
@@ -25,7 +25,7 @@ pub const fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
-pub const fn confidence_text(confidence: Confidence) -> Text {
+pub(crate) const fn confidence_text(confidence: Confidence) -> Text {
     match confidence {
         Confidence::Certain => incidents::CERTAIN,
         Confidence::Likely => incidents::LIKELY,
@@ -34,7 +34,7 @@ pub const fn confidence_text(confidence: Confidence) -> Text {
 }
 
 /// The icon of a severity, with its name for screen readers.
-pub fn severity_mark(app: &App, severity: Severity) -> Html {
+pub(crate) fn severity_mark(app: &App, severity: Severity) -> Html {
     html! {
         <span class={classes!("severity", severity_class(severity))}>
             { icon(Glyph::of_severity(severity)) }
@@ -43,12 +43,12 @@ pub fn severity_mark(app: &App, severity: Severity) -> Html {
     }
 }
 
-pub fn confidence_tag(app: &App, confidence: Confidence) -> Html {
+pub(crate) fn confidence_tag(app: &App, confidence: Confidence) -> Html {
     html! { <span class="tag">{ app.t(confidence_text(confidence)) }</span> }
 }
 
 /// The CSS class for a trend.
-pub fn trend_class(trend: Trend) -> &'static str {
+pub(crate) fn trend_class(trend: Trend) -> &'static str {
     match trend {
         Trend::Worse => "is-broken",
         Trend::Better => "is-ok",

@@ -18,7 +18,7 @@ use crate::ui::worker::further_input::{Examined, Screen};
 
 /// Starts a run for each new run number, and stops the previous run.
 #[hook]
-pub fn use_analysis(app: &App) {
+pub(crate) fn use_analysis(app: &App) {
     let current = use_mut_ref(|| 0_u32);
     let is_running = use_mut_ref(|| false);
     // The state that produced the result on the screen.

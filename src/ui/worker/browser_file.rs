@@ -11,14 +11,14 @@ use web_sys::{File, FileReaderSync};
 const CHUNK_LEN: usize = 4 << 20;
 
 /// A file, with the offset and content of the chunk that was read last.
-pub struct BrowserFile {
+pub(crate) struct BrowserFile {
     file: File,
     size: u64,
     chunk: RefCell<(u64, Vec<u8>)>,
 }
 
 impl BrowserFile {
-    pub fn new(file: File) -> Self {
+    pub(crate) fn new(file: File) -> Self {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a size in bytes: a whole number below 2^53")]
         let size = file.size() as u64;
         Self { file, size, chunk: RefCell::default() }

@@ -27,7 +27,7 @@ extern "C" {
 }
 
 /// The content of an input.
-pub enum Body {
+pub(crate) enum Body {
     /// Text that is already in memory.
     Bytes(Uint8Array),
     /// A file that the user has chosen or dropped.
@@ -36,7 +36,7 @@ pub enum Body {
 
 /// A handle to the worker; clones share it. The worker starts with the first call.
 #[derive(Clone, Default)]
-pub struct Client {
+pub(crate) struct Client {
     inner: Rc<RefCell<Inner>>,
 }
 
@@ -87,7 +87,7 @@ impl PartialEq for Client {
 
 impl Client {
     /// Whether the running worker has exactly these inputs.
-    pub fn has_inputs(&self, inputs: &[u32]) -> bool {
+    pub(crate) fn has_inputs(&self, inputs: &[u32]) -> bool {
         self.inner.borrow().inputs.as_deref() == Some(inputs)
     }
 
@@ -98,18 +98,18 @@ impl Client {
     }
 
     /// Records that the running worker has exactly these inputs.
-    pub fn note_inputs(&self, inputs: Vec<u32>, commands: Vec<Option<String>>) {
+    pub(crate) fn note_inputs(&self, inputs: Vec<u32>, commands: Vec<Option<String>>) {
         let mut inner = self.inner.borrow_mut();
         (inner.inputs, inner.commands) = (Some(inputs), commands);
     }
 
     /// Whether the running worker compares its inputs with exactly these.
-    pub fn compares(&self, beside: &[u32]) -> bool {
+    pub(crate) fn compares(&self, beside: &[u32]) -> bool {
         self.inner.borrow().compared_inputs == beside
     }
 
     /// Records that the running worker compares its inputs with exactly these.
-    pub fn has_beside(&self, beside: Vec<u32>) {
+    pub(crate) fn has_beside(&self, beside: Vec<u32>) {
         self.inner.borrow_mut().compared_inputs = beside;
     }
 
@@ -124,7 +124,7 @@ impl Client {
     }
 
     /// Terminates the worker and fails all pending requests. The next request starts a new, empty worker.
-    pub fn stop(&self) {
+    pub(crate) fn stop(&self) {
         let (running, pending) = {
             let mut inner = self.inner.borrow_mut();
             inner.generation += 1;

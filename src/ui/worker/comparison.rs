@@ -23,12 +23,12 @@ pub(super) struct OtherSide {
 }
 
 impl OtherSide {
-    pub fn new(session: Session) -> Self {
+    pub(crate) fn new(session: Session) -> Self {
         Self { session, report: None, shown: false, first_source: 0, compared: None }
     }
 
     /// Analyses this side and compares it with `main`. Returns the report to show: the newer one, unless the user has chosen the older.
-    pub fn compare(&mut self, main: Report, options: &AnalysisOptions, last_options: &AnalysisOptions) -> Report {
+    pub(crate) fn compare(&mut self, main: Report, options: &AnalysisOptions, last_options: &AnalysisOptions) -> Report {
         self.session.dismiss(options.dismissals.clone());
         let other = match self.report.take().filter(|_| last_options.corrections == options.corrections) {
             Some(mut report) => {
@@ -52,7 +52,7 @@ impl OtherSide {
     }
 
     /// Adds the comparison and the hidden side's sources to the summary of the report that is shown.
-    pub fn add_to_summary<'a>(&'a self, summary: &mut ReportSummary<'a>) {
+    pub(crate) fn add_to_summary<'a>(&'a self, summary: &mut ReportSummary<'a>) {
         let other = self.report.as_ref().map(|it| it.sources.as_slice()).unwrap_or_default();
         let shown = std::mem::take(&mut summary.sources);
         let (first, second) = if self.shown { (other, &*shown) } else { (&*shown, other) };
@@ -63,7 +63,7 @@ impl OtherSide {
     }
 
     /// Whether a source belongs to this side.
-    pub fn contains_source(&self, source: u32) -> bool {
+    pub(crate) fn contains_source(&self, source: u32) -> bool {
         source as usize >= self.first_source
     }
 }

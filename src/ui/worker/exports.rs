@@ -1,4 +1,5 @@
 //! The worker's entry point, which `packaging/boot/worker.js` calls for every request.
+#![expect(unreachable_pub, reason = "wasm-bindgen exports only public functions")]
 
 use std::cell::RefCell;
 

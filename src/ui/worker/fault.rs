@@ -20,7 +20,7 @@ pub enum FaultKind {
 }
 
 /// A line for a bug report: version, location and input sizes.
-pub fn redacted_report(fault: &Fault, sizes: &[u64]) -> String {
+pub(crate) fn redacted_report(fault: &Fault, sizes: &[u64]) -> String {
     let kind = match fault.kind {
         FaultKind::Panic => "panic",
         FaultKind::Death => "worker ended",

@@ -15,7 +15,7 @@ use crate::ui::worker::fault::Fault;
 
 /// Queries the worker whenever the selection or the view needs details that have not been fetched yet.
 #[hook]
-pub fn use_answers(app: &App) {
+pub(crate) fn use_answers(app: &App) {
     let app = app.clone();
     let after_cancel = || app.answerable_run().map(|run| (run, app.state.wanted())).filter(|(_, wanted)| *wanted != Queries::default());
     let question = app.state.question().or_else(after_cancel);
@@ -56,7 +56,7 @@ struct Progress {
 
 /// Fetches the number of secrets in the inputs, to warn the user. This is a separate request, so that it does not delay the diagram.
 #[hook]
-pub fn use_secrets(app: &App) {
+pub(crate) fn use_secrets(app: &App) {
     let app = app.clone();
     use_effect_with(app.state.analysis.as_ref().filter(|_| app.state.has_drawn()).map(|it| it.run), move |run| {
         if let Some(run) = *run {
@@ -71,7 +71,7 @@ pub fn use_secrets(app: &App) {
 }
 
 /// Fetches the answers to all queries in `wanted`.
-pub async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers, Fault> {
+pub(crate) async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers, Fault> {
     let mut answers = Answers::default();
     if let Some(part) = &wanted.part {
         answers.explanation = Some(Rc::new(client.explain(part).await?));

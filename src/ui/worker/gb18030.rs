@@ -6,7 +6,7 @@ use web_sys::{TextDecodeOptions, TextDecoder};
 struct BrowserDecoder(Option<TextDecoder>);
 
 /// Creates a streaming decoder.
-pub fn decoder() -> Box<dyn Gb18030> {
+pub(crate) fn decoder() -> Box<dyn Gb18030> {
     Box::new(BrowserDecoder(TextDecoder::new_with_label("gb18030").ok()))
 }
 

@@ -20,7 +20,7 @@ pub(super) struct MaskedCopy {
 
 impl MaskedCopy {
     /// Masks a session that has been analysed, and selects the same cluster as its `report`.
-    pub fn new(session: &Session, report: &Report, masks: &Masks) -> Self {
+    pub(crate) fn new(session: &Session, report: &Report, masks: &Masks) -> Self {
         let (mut session, counts) = session.masked_copy(masks);
         let mut masked = session.analyze();
         masked.select_cluster(report.shown);
@@ -28,12 +28,12 @@ impl MaskedCopy {
     }
 
     /// A draft for the original report, as one for this copy.
-    pub fn cover(&self, original: &Report, draft: &CoverDraft, masks: &Masks) -> CoverDraft {
+    pub(crate) fn cover(&self, original: &Report, draft: &CoverDraft, masks: &Masks) -> CoverDraft {
         let log = draft.log.and_then(|line| self.line(original, line, masks));
         CoverDraft { incident: self.incident(original, draft.incident, masks), log, note: draft.note.clone() }
     }
 
-    pub fn contents(&self, original: &Report, contents: &Contents, masks: &Masks) -> Contents {
+    pub(crate) fn contents(&self, original: &Report, contents: &Contents, masks: &Masks) -> Contents {
         Contents {
             scope: if let Scope::Incident(at) = contents.scope {
                 Scope::Incident(self.incident(original, at, masks))

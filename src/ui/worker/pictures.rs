@@ -17,11 +17,11 @@ pub(super) struct Pictures {
 }
 
 impl Pictures {
-    pub fn diagram(&mut self, report: &Report, request: &DiagramRequest) -> Scene {
+    pub(crate) fn diagram(&mut self, report: &Report, request: &DiagramRequest) -> Scene {
         draw_cached(report, request, &mut self.diagram)
     }
 
-    pub fn scene(&mut self, report: &Report, request: &LayoutRequest) -> Scene {
+    pub(crate) fn scene(&mut self, report: &Report, request: &LayoutRequest) -> Scene {
         if request.picture == Picture::Architecture {
             self.diagram(report, &detailed_request(report, request))
         } else {
@@ -30,7 +30,7 @@ impl Pictures {
     }
 
     /// The encoded [`Response::Scene`].
-    pub fn scene_response(&mut self, report: &Report, request: &LayoutRequest) -> postcard::Result<Vec<u8>> {
+    pub(crate) fn scene_response(&mut self, report: &Report, request: &LayoutRequest) -> postcard::Result<Vec<u8>> {
         if let Some((_, bytes)) = self.encoded.iter().find(|(cached, _)| cached == request) {
             return Ok(bytes.clone());
         }

@@ -50,7 +50,7 @@ impl<K, V> Entry for (K, V) {
 }
 
 /// An iterator over the keys and values of a map.
-pub type Iter<'a, E> = std::iter::Map<std::slice::Iter<'a, E>, fn(&'a E) -> (&'a <E as Entry>::Key, &'a <E as Entry>::Value)>;
+pub(crate) type Iter<'a, E> = std::iter::Map<std::slice::Iter<'a, E>, fn(&'a E) -> (&'a <E as Entry>::Key, &'a <E as Entry>::Value)>;
 
 impl<E> Default for Entries<E> {
     fn default() -> Self {

@@ -12,7 +12,7 @@ use super::flags::RECORDED;
 use crate::environment::variable;
 use crate::options::Options;
 
-pub struct Client {
+pub(crate) struct Client {
     pub program: OsString,
     arguments: Vec<OsString>,
     /// The options that may be shown.
@@ -21,7 +21,7 @@ pub struct Client {
 
 impl Client {
     /// `--kubectl` comes first, then the kubectl that has started the plugin, then the one on `PATH`.
-    pub fn new(options: &Options) -> Self {
+    pub(crate) fn new(options: &Options) -> Self {
         let chosen = options.client.clone().or_else(|| variable("KUBECTL_PATH").filter(|_| options.is_plugin));
         let chosen = chosen.unwrap_or_else(|| "kubectl".into());
         let mut words: Vec<OsString> = match chosen.to_str() {
@@ -42,7 +42,7 @@ impl Client {
     }
 
     /// Names the current context in all later commands, unless the options already choose the cluster.
-    pub fn pin_context(&mut self, context: &str, options: &Options) {
+    pub(crate) fn pin_context(&mut self, context: &str, options: &Options) {
         let is_chosen = options.kubectl_flags.iter().any(|(name, _)| matches!(*name, "context" | "server"));
         if !context.is_empty() && !is_chosen {
             let option = format!("--context={context}");
@@ -51,14 +51,14 @@ impl Client {
         }
     }
 
-    pub fn command(&self, query: &Query) -> Command {
+    pub(crate) fn command(&self, query: &Query) -> Command {
         let mut command = Command::new(&self.program);
         command.args(&self.arguments).args(query.arguments()).args(kuberc_overrides(query));
         command
     }
 
     /// The command as it is shown and recorded.
-    pub fn line(&self, query: &Query) -> String {
+    pub(crate) fn line(&self, query: &Query) -> String {
         command_line(self.recorded.iter().chain(&query.arguments()).map(String::as_str))
     }
 }

@@ -42,14 +42,14 @@ const MAX_LINE_CHARS: usize = 600;
 
 /// Why a command, or the whole collection, did not finish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stop {
+pub(crate) enum Stop {
     Interrupted,
     TimedOut,
     TooLarge,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     /// With the output, if the query is not recorded.
     Succeeded(String),
     Forbidden,
@@ -60,12 +60,12 @@ pub enum Outcome {
 
 impl Outcome {
     /// `kubectl api-resources` fails if any API group is unavailable, but still prints the others.
-    pub fn text(self) -> String {
+    pub(crate) fn text(self) -> String {
         if let Self::Succeeded(text) | Self::Failed(text) = self { text } else { String::new() }
     }
 }
 
-pub struct Kubectl<'a> {
+pub(crate) struct Kubectl<'a> {
     options: &'a Options,
     pub client: Client,
     timeout: Duration,
@@ -84,7 +84,7 @@ pub struct Kubectl<'a> {
 type Ended = Result<(ExitStatus, Process), Stop>;
 
 impl<'a> Kubectl<'a> {
-    pub fn new(options: &'a Options) -> Result<Self, Phrase> {
+    pub(crate) fn new(options: &'a Options) -> Result<Self, Phrase> {
         let interrupt = Arc::new(AtomicBool::new(false));
         for signal in [SIGINT, SIGTERM] {
             // In this order, the first signal sets the flag and the second one terminates the program.
@@ -108,27 +108,27 @@ impl<'a> Kubectl<'a> {
     }
 
     /// Sets how many more commands the progress counts up to.
-    pub fn expect(&mut self, count: usize) {
+    pub(crate) fn expect(&mut self, count: usize) {
         self.expected = self.finished + count;
     }
 
     /// Shortens the time limit, unless the user has chosen one.
-    pub fn expect_hangs(&mut self) {
+    pub(crate) fn expect_hangs(&mut self) {
         self.timeout = self.options.timeout.unwrap_or(UNREADY_TIMEOUT);
     }
 
-    pub fn run_one(&mut self, query: Query) -> Result<Outcome, Phrase> {
+    pub(crate) fn run_one(&mut self, query: Query) -> Result<Outcome, Phrase> {
         Ok(self.run(&[query])?.pop().unwrap_or(Outcome::Stopped))
     }
 
     /// Returns an outcome for each query. They are recorded in the given order, whichever finishes first.
-    pub fn run(&mut self, queries: &[Query]) -> Result<Vec<Outcome>, Phrase> {
+    pub(crate) fn run(&mut self, queries: &[Query]) -> Result<Vec<Outcome>, Phrase> {
         let results = self.execute(queries)?;
         Ok(queries.iter().zip(results).map(|(query, result)| self.record(query, result)).collect())
     }
 
     /// The outputs of queries that the collection can do without; empty for one that fails. Nothing is recorded.
-    pub fn peek(&mut self, queries: &[Query]) -> Result<Vec<String>, Phrase> {
+    pub(crate) fn peek(&mut self, queries: &[Query]) -> Result<Vec<String>, Phrase> {
         self.expect(queries.len());
         let (stop, timeouts) = (self.stop, self.timeouts_in_a_row);
         let results = self.execute(queries)?;
@@ -281,7 +281,7 @@ impl<'a> Kubectl<'a> {
     }
 
     /// Why the collection stopped early, if it did.
-    pub fn stop_message(&self) -> Option<Phrase> {
+    pub(crate) fn stop_message(&self) -> Option<Phrase> {
         let why = match self.stop? {
             Stop::Interrupted => self.reason(Stop::Interrupted),
             Stop::TimedOut => phrase!(
@@ -295,7 +295,7 @@ impl<'a> Kubectl<'a> {
         Some(phrase!("{why}; diagnosing what was collected", "{why}；正在诊断已收集的内容", why = why))
     }
 
-    pub fn notice(&self, message: &Phrase) {
+    pub(crate) fn notice(&self, message: &Phrase) {
         log(&format!("porthole: {}", self.masked(message.get(self.options.lang))));
     }
 

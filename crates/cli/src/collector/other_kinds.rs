@@ -17,7 +17,7 @@ const TIME_BUDGET: Duration = Duration::from_secs(30);
 const BATCH_SIZE: usize = 12;
 
 /// Records each list that has objects, and names the kinds that were not read.
-pub fn list_states(kubectl: &mut Kubectl<'_>, served: &str, namespaces: &Namespaces) -> Result<(), Phrase> {
+pub(crate) fn list_states(kubectl: &mut Kubectl<'_>, served: &str, namespaces: &Namespaces) -> Result<(), Phrase> {
     let OtherKinds { queries, left_out } = other_kinds(served, namespaces);
     let deadline = now() + TIME_BUDGET;
     let mut unread = Vec::new();

@@ -15,7 +15,7 @@ const CHUNK_LEN: usize = 64 << 10;
 const MAX_QUEUED_CHUNKS: usize = 256;
 
 /// The process is killed when this is dropped.
-pub struct Process {
+pub(crate) struct Process {
     child: Child,
     pub started: Instant,
     exited: Option<(ExitStatus, Instant)>,
@@ -23,20 +23,20 @@ pub struct Process {
     pub stderr: Pipe,
 }
 
-pub struct Pipe {
+pub(crate) struct Pipe {
     chunks: Receiver<Vec<u8>>,
     pub bytes: Vec<u8>,
 }
 
 impl Process {
-    pub fn start(command: &mut Command) -> io::Result<Self> {
+    pub(crate) fn start(command: &mut Command) -> io::Result<Self> {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
         let (stdout, stderr) = (Pipe::new(child.stdout.take())?, Pipe::new(child.stderr.take())?);
         Ok(Self { child, started: now(), exited: None, stdout, stderr })
     }
 
     /// Takes in the output so far. Returns the exit status once the process has exited and its output has been read.
-    pub fn poll(&mut self) -> Option<ExitStatus> {
+    pub(crate) fn poll(&mut self) -> Option<ExitStatus> {
         self.exited = self.exited.or_else(|| Some((self.child.try_wait().ok()??, now())));
         let (stdout_has_ended, stderr_has_ended) = (self.stdout.drain(), self.stderr.drain());
         let (status, at) = self.exited?;

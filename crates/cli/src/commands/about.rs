@@ -13,7 +13,7 @@ use crate::output::{print, width};
 /// The notices of the linked crates, which `scripts/licences.mjs` writes.
 const NOTICES: &str = include_str!("../licences.md");
 
-pub const HELP: Command = Command {
+pub(crate) const HELP: Command = Command {
     name: "help",
     operands: Operands::OneOf(text!("[COMMAND]", "[命令]"), command_names),
     summary: text!("show the help of a command", "显示某个命令的帮助"),
@@ -24,7 +24,7 @@ pub const HELP: Command = Command {
     run: show_help,
 };
 
-pub const VERSION: Command = Command {
+pub(crate) const VERSION: Command = Command {
     name: "version",
     operands: Operands::None,
     summary: text!("print the version", "显示版本"),
@@ -35,7 +35,7 @@ pub const VERSION: Command = Command {
     run: |_| print(concat!("porthole ", env!("CARGO_PKG_VERSION"), "\n")).map(|()| 0),
 };
 
-pub const SCHEMA: Command = Command {
+pub(crate) const SCHEMA: Command = Command {
     name: "schema",
     operands: Operands::None,
     summary: text!("print the JSON Schema of the JSON report", "输出 JSON 报告的 JSON Schema"),
@@ -46,7 +46,7 @@ pub const SCHEMA: Command = Command {
     run: |_| print(porthole_export::json::REPORT_SCHEMA).map(|()| 0),
 };
 
-pub const LICENSES: Command = Command {
+pub(crate) const LICENSES: Command = Command {
     name: "licenses",
     operands: Operands::None,
     summary: text!("print the licences", "显示许可证"),

@@ -22,7 +22,7 @@ use crate::{FAILED, FOUND};
 /// The exit code that shells use for a program that SIGINT stopped.
 const INTERRUPTED: u8 = 130;
 
-pub const COLLECT: Command = Command {
+pub(crate) const COLLECT: Command = Command {
     name: "collect",
     operands: Operands::None,
     summary: text!("collect from a live cluster with kubectl, and diagnose it", "用 kubectl 从运行中的集群收集信息并诊断"),

@@ -17,7 +17,7 @@ use crate::options::Options;
 use crate::report::{check_dismissals, print_report};
 use crate::save;
 
-pub const DIAGNOSE: Command = Command {
+pub(crate) const DIAGNOSE: Command = Command {
     name: "diagnose",
     operands: Operands::Paths(text!("[PATH...]", "[路径...]")),
     summary: text!(

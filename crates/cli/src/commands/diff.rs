@@ -28,7 +28,7 @@ use crate::report::check_dismissals;
 use crate::share;
 use crate::{FOUND, NOT_KUBECTL};
 
-pub const DIFF: Command = Command {
+pub(crate) const DIFF: Command = Command {
     name: "diff",
     operands: Operands::Paths(text!("BEFORE AFTER", "之前 之后")),
     summary: text!("compare two outputs from the same cluster", "指出同一集群的两次输出之间有哪些变化"),
@@ -89,7 +89,7 @@ fn diff(options: &Options) -> Result<u8, Phrase> {
 }
 
 /// Prints the changes between two sides, and returns the exit code. `is_turned` says that a user has reversed their order.
-pub fn print_comparison(
+pub(crate) fn print_comparison(
     sides: [(&Session, &Report); 2],
     [before, after]: [&str; 2],
     is_turned: bool,

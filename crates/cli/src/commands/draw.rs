@@ -16,7 +16,7 @@ use crate::output::print;
 use crate::report::exit_code;
 use crate::share;
 
-pub const DRAW: Command = Command {
+pub(crate) const DRAW: Command = Command {
     name: "draw",
     operands: PATHS,
     summary: text!("export a diagram as SVG, Mermaid or draw.io", "把集群图导出为 SVG、Mermaid 或 draw.io"),

@@ -27,7 +27,7 @@ use crate::share;
 
 const TERMINAL: &str = if cfg!(windows) { "CONIN$" } else { "/dev/tty" };
 
-pub const DRILL: Command = Command {
+pub(crate) const DRILL: Command = Command {
     name: "drill",
     operands: Operands::Paths(text!("PATH...|LINK", "路径...|链接")),
     summary: text!("practise finding the fault with a simulated kubectl", "自己找出故障：kubectl 的命令由这些输出来回答"),
@@ -78,7 +78,7 @@ fn drill(options: &Options) -> Result<u8, Phrase> {
 }
 
 /// Runs a drill until the user exits or the commands end. They come from `terminal`, or else from standard input.
-pub fn play(drill: Drill, terminal: Option<File>, lang: Lang) -> Result<u8, Phrase> {
+pub(crate) fn play(drill: Drill, terminal: Option<File>, lang: Lang) -> Result<u8, Phrase> {
     let exercise = Exercise::new(drill);
     if !exercise.is_playable() {
         return Ok(NOT_KUBECTL);
@@ -157,7 +157,7 @@ fn load_drill(paths: &[PathBuf], options: &Options) -> Result<Drill, Phrase> {
 }
 
 /// The drill in a payload, with the text of `--mask` masked.
-pub fn shared_drill(payload: &str, options: &Options) -> Result<Drill, Phrase> {
+pub(crate) fn shared_drill(payload: &str, options: &Options) -> Result<Drill, Phrase> {
     let mut drill = Drill::of_link(payload).map_err(Flaw::phrase)?;
     for it in &mut drill.texts {
         it.text = options.masks.apply(&it.text).into_owned();

@@ -12,7 +12,7 @@ use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
 use crate::typos::{nearest, with_suggestion};
 
-pub const EXPLAIN: Command = Command {
+pub(crate) const EXPLAIN: Command = Command {
     name: "explain",
     operands: Operands::Named(text!("NAME", "名称")),
     summary: text!("explain a component, kind, state, rule or flag", "说明一个组件、资源类型、状态、规则或参数"),
@@ -26,7 +26,7 @@ pub const EXPLAIN: Command = Command {
     run: explain,
 };
 
-pub const RULES: Command = Command {
+pub(crate) const RULES: Command = Command {
     name: "rules",
     operands: Operands::None,
     summary: text!("list the diagnostic rules", "列出检查的所有问题"),

@@ -14,7 +14,7 @@ use crate::options::Options;
 use crate::output::print_blocks;
 use crate::share;
 
-pub const LESSON: Command = Command {
+pub(crate) const LESSON: Command = Command {
     name: "lesson",
     operands: PATHS,
     summary: text!("print a lesson and a worksheet for the cluster", "输出关于该集群的课程和练习题"),

@@ -33,7 +33,7 @@ const NOTE: Flag = Flag::new(
     },
 );
 
-pub const LINK: Command = Command {
+pub(crate) const LINK: Command = Command {
     name: "link",
     operands: PATHS,
     summary: text!("print a link fragment to append to the web page URL", "输出链接中地址之后的部分，在页面中打开即可看到同样的诊断"),

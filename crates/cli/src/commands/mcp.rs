@@ -15,7 +15,7 @@ use crate::mcp::tools::Tools;
 use crate::options::Options;
 use crate::output::notice;
 
-pub const MCP: Command = Command {
+pub(crate) const MCP: Command = Command {
     name: "mcp",
     operands: PATHS,
     summary: text!("serve the diagnosis to an AI assistant (Model Context Protocol)", "通过 Model Context Protocol 把诊断提供给 AI 助手"),

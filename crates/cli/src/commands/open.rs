@@ -30,7 +30,7 @@ use crate::output::notice;
 use crate::report::{check_dismissals, print_report};
 use crate::save;
 
-pub const OPEN: Command = Command {
+pub(crate) const OPEN: Command = Command {
     name: "open",
     operands: Operands::Paths(text!("LINK|FILE", "链接|文件")),
     summary: text!("show the diagnosis in a link, a .porthole file or a saved page", "显示链接、.porthole 文件或保存的页面中的诊断"),
@@ -50,7 +50,7 @@ pub const OPEN: Command = Command {
 };
 
 /// The payload of a link, given whole or from its `#` on.
-pub fn payload(given: &str) -> &str {
+pub(crate) fn payload(given: &str) -> &str {
     given.split_once("d=").map_or(given, |(_, rest)| rest).split('&').next().unwrap_or_default()
 }
 
@@ -79,7 +79,7 @@ fn is_foreign(input: &Input) -> Result<bool, Phrase> {
 }
 
 /// The payload of the only input, if that is a shared form. Beside kubectl output, a link is removed and only mentioned.
-pub fn shared_payload(inputs: &mut [Input], options: &Options) -> Result<Option<Result<String, Flaw>>, Phrase> {
+pub(crate) fn shared_payload(inputs: &mut [Input], options: &Options) -> Result<Option<Result<String, Flaw>>, Phrase> {
     let [input] = inputs else { return Ok(None) };
     if !may_be_shared(&input.bytes(SHARED_HEAD_LEN)?, input.origin.size()) {
         return Ok(None);
@@ -101,12 +101,12 @@ pub fn shared_payload(inputs: &mut [Input], options: &Options) -> Result<Option<
 }
 
 /// Whether a payload is a drill that can start now. A drill needs a user, so a script gets an error instead.
-pub fn starts_drill(payload: &str, options: &Options) -> bool {
+pub(crate) fn starts_drill(payload: &str, options: &Options) -> bool {
     is_drill(payload) && io::stdin().is_terminal() && io::stdout().is_terminal() && options.format == Format::Text
 }
 
 /// Prints the report of a payload, or starts its drill.
-pub fn open_payload(payload: &str, options: &Options) -> Result<u8, Phrase> {
+pub(crate) fn open_payload(payload: &str, options: &Options) -> Result<u8, Phrase> {
     if starts_drill(payload, options) {
         return play(shared_drill(payload, options)?, None, options.lang);
     }

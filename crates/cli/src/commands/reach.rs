@@ -22,7 +22,7 @@ const UNDECIDED: u8 = 4;
 /// Characters of a sentence or a quoted line.
 const MAX_CHARS: usize = 1000;
 
-pub const REACH: Command = Command {
+pub(crate) const REACH: Command = Command {
     name: "reach",
     operands: Operands::Paths(text!("FROM TO PATH...", "来源 目标 路径...")),
     summary: text!("check whether one workload can connect to another", "判断一个工作负载能否连接另一个"),
@@ -93,7 +93,7 @@ fn line(hop: &Hop, quote: &Quote<'_>) -> Option<(String, u32, String)> {
     Some((printable(&source, MAX_CHARS), number, printable(&quoted, MAX_CHARS)))
 }
 
-pub fn blocks(answer: &Reach, quote: &Quote<'_>, lang: Lang) -> Vec<Block> {
+pub(crate) fn blocks(answer: &Reach, quote: &Quote<'_>, lang: Lang) -> Vec<Block> {
     let mut blocks = vec![Block::Title(translate(&answer.title, lang))];
     for hop in &answer.hops {
         let label =

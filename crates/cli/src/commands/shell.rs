@@ -13,7 +13,7 @@ use crate::output::print;
 
 const SHELLS: [&str; 5] = ["bash", "zsh", "fish", "powershell", "elvish"];
 
-pub const COMPLETIONS: Command = Command {
+pub(crate) const COMPLETIONS: Command = Command {
     name: "completions",
     operands: Operands::OneOf(text!("SHELL", "Shell"), || SHELLS.to_vec()),
     summary: text!("print the completion script for a shell", "输出某个 Shell 的补全脚本"),
@@ -27,7 +27,7 @@ pub const COMPLETIONS: Command = Command {
     run: completions,
 };
 
-pub const MAN: Command = Command {
+pub(crate) const MAN: Command = Command {
     name: "man",
     operands: Operands::None,
     summary: text!("print the manual page", "输出手册页"),

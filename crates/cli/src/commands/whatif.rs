@@ -16,7 +16,7 @@ use crate::options::{Format, Options};
 use crate::output::{print_blocks, print_json};
 use crate::share;
 
-pub const WHATIF: Command = Command {
+pub(crate) const WHATIF: Command = Command {
     name: "whatif",
     operands: PATHS,
     summary: text!("simulate the failure of a node or component", "说明节点或其他部分故障后会发生什么"),

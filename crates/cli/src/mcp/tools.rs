@@ -84,7 +84,7 @@ const TOOLS: [Tool; 5] = [
 ];
 
 /// The tools, as `tools/list` describes them.
-pub fn list() -> Vec<Value> {
+pub(crate) fn list() -> Vec<Value> {
     let describe = |tool: &Tool| {
         let properties =
             tool.arguments.iter().map(|(name, kind, about)| ((*name).to_owned(), json!({ "type": kind, "description": about })));
@@ -99,7 +99,7 @@ pub fn list() -> Vec<Value> {
     TOOLS.iter().map(describe).collect()
 }
 
-pub struct Tools<'a> {
+pub(crate) struct Tools<'a> {
     session: &'a Session,
     report: &'a Report,
     options: &'a Options,
@@ -108,13 +108,13 @@ pub struct Tools<'a> {
 }
 
 impl<'a> Tools<'a> {
-    pub fn new(session: &'a Session, report: &'a Report, options: &'a Options) -> Self {
+    pub(crate) fn new(session: &'a Session, report: &'a Report, options: &'a Options) -> Self {
         let outgoing = (options.scope != Scope::Everything).then(|| Outgoing::new(session, report, &Contents::default()));
         Self { session, report, options, outgoing }
     }
 
     /// `None` if no tool has this name.
-    pub fn call(&self, name: &str, arguments: &Value) -> Option<Outcome> {
+    pub(crate) fn call(&self, name: &str, arguments: &Value) -> Option<Outcome> {
         let tool = TOOLS.iter().find(|it| it.name == name)?;
         let size = self.options.size.unwrap_or(ASSISTANT_SIZE);
         Some((tool.run)(self, arguments).map(|text| bounded(text, size)).map_err(|problem| bounded(problem, size)))

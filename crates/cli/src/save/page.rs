@@ -25,14 +25,14 @@ const OPENER: &str = cfg_select! {
 const OPENER_CHECKS: u32 = 20;
 const OPENER_PAUSE: Duration = Duration::from_millis(50);
 
-pub struct Page {
+pub(crate) struct Page {
     path: PathBuf,
     html: String,
 }
 
 impl Page {
     /// Reads the page that `PORTHOLE_PAGE` names, or the one that is installed with the program.
-    pub fn find() -> Result<Self, Phrase> {
+    pub(crate) fn find() -> Result<Self, Phrase> {
         let program = env::current_exe().and_then(fs::canonicalize).unwrap_or_default();
         let places =
             variable("PORTHOLE_PAGE").map_or_else(|| PLACES.map(|it| program.with_file_name(it)).to_vec(), |path| vec![path.into()]);
@@ -45,18 +45,18 @@ impl Page {
         })
     }
 
-    pub fn is_at(&self, path: &Path) -> bool {
+    pub(crate) fn is_at(&self, path: &Path) -> bool {
         fs::canonicalize(path).is_ok_and(|path| fs::canonicalize(&self.path).is_ok_and(|own| own == path))
     }
 
     /// The page with a payload, which is base64url and needs no escaping.
-    pub fn with(&self, payload: &Payload) -> Vec<u8> {
+    pub(crate) fn with(&self, payload: &Payload) -> Vec<u8> {
         self.html.replacen(PAGE_SLOT, &format!("{PAGE_SLOT}{}", payload.link()), 1).into_bytes()
     }
 }
 
 /// Opens a file with `BROWSER` or the system's opener, and returns the message for the user.
-pub fn open_in_browser(path: &Path) -> Phrase {
+pub(crate) fn open_in_browser(path: &Path) -> Phrase {
     let program = variable("BROWSER").unwrap_or_else(|| OsString::from(OPENER));
     let started = std::path::absolute(path)
         .and_then(|file| Command::new(program).arg(file).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn());

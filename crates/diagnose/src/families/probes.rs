@@ -48,7 +48,7 @@ pub(crate) fn budget(pod: &Pod, probe: &str) -> Option<u64> {
     budget_of(&pod.containers.iter().find_map(|it| it.probes.get(probe))?.value)
 }
 
-/// Like [`budget`], from the probe's definition: `http-get http://:8080/ delay=10s timeout=1s period=10s #success=1 #failure=3`.
+/// Like `budget`, from the probe's definition: `http-get http://:8080/ delay=10s timeout=1s period=10s #success=1 #failure=3`.
 pub fn budget_of(definition: &str) -> Option<u64> {
     let timing = ProbeTiming::parse(definition);
     u64::try_from(i64::from(timing.delay?) + i64::from(timing.period?) * i64::from(timing.failures?)).ok()

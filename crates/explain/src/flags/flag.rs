@@ -8,7 +8,7 @@ use crate::flags::command::Command;
 
 /// The judgement of a value, with a reason if that adds to the flag's meaning.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Opinion {
+pub(crate) struct Opinion {
     /// Good, bad or in between.
     pub(crate) verdict: Verdict,
     /// The reason.
@@ -56,7 +56,7 @@ impl Opinion {
     }
 
     /// A risk or a mistake.
-    pub fn bad(remark: impl Into<Phrase>) -> Option<Self> {
+    pub(crate) fn bad(remark: impl Into<Phrase>) -> Option<Self> {
         Self::some(Verdict::Bad, remark)
     }
 
@@ -66,12 +66,12 @@ impl Opinion {
     }
 
     /// As it should be.
-    pub fn good(remark: impl Into<Phrase>) -> Option<Self> {
+    pub(crate) fn good(remark: impl Into<Phrase>) -> Option<Self> {
         Self::some(Verdict::Good, remark)
     }
 
     /// Neither good nor bad, but with a comment.
-    pub fn plain(remark: impl Into<Phrase>) -> Option<Self> {
+    pub(crate) fn plain(remark: impl Into<Phrase>) -> Option<Self> {
         Self::some(Verdict::Plain, remark)
     }
 }

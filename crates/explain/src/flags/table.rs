@@ -11,7 +11,7 @@ const END: char = '\u{1e}';
 
 /// A catalogue of flags; `build.rs` makes one from each file in the folder `tables`.
 #[derive(Clone, Copy, Debug)]
-pub struct Table {
+pub(crate) struct Table {
     /// Names, defaults and meanings.
     pub text: &'static str,
     /// Judges of values, by flag.

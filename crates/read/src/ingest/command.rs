@@ -1,6 +1,6 @@
 //! Finds commands in a text. `porthole_base::command_line` parses them.
 
-use porthole_base::command_line::clients::{begins_with_client, is_tool};
+use porthole_base::command_line::clients::begins_with_client;
 use porthole_base::command_line::main_command;
 use porthole_base::shell;
 use porthole_base::span::Span;

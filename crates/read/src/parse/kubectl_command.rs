@@ -1,9 +1,10 @@
 //! What a command asks kubectl for: the resources, their namespace and their cluster.
 
+use porthole_base::command_line::clients::is_tool;
 use porthole_base::command_line::{CommandLine, LOG_VIEWERS, without_pod_kind};
 use porthole_base::kind::Kind;
 
-use crate::ingest::command::{Command, is_tool};
+use crate::ingest::command::Command;
 use crate::parse::cell::is_name;
 
 /// A parsed kubectl command.

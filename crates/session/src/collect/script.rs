@@ -38,7 +38,7 @@ impl Shell {
         }
     }
 
-    /// The line that writes [`FILE`].
+    /// The line that writes `FILE`.
     pub fn script(self) -> String {
         let custom = format!("^([a-z]*{POLICIES}|{})[.]", CUSTOM.replace(' ', "|"));
         let edited = WITH_EDIT_TIMES.replace(' ', "|");

@@ -1,4 +1,5 @@
 //! Fills in the paths of a command and of a request with a cluster's own parts, and ends them where a fault or a simulated failure does.
+//! A rule with the tag `Outage` ends a path even if the component's pods are ready.
 
 mod command;
 mod faults;

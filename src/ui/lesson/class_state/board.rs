@@ -18,7 +18,7 @@ const OFF: &str = "is-off";
 
 /// A scene for the projector, with a CSS class for each of its parts.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Board {
+pub(crate) struct Board {
     /// The scene, without the states that are still covered.
     pub scene: Scene,
     classes: Vec<&'static str>,
@@ -26,7 +26,7 @@ pub struct Board {
 
 impl Board {
     /// The board for the current step of a class.
-    pub fn new(full: &Scene, class: &Class, steps: &[Step]) -> Self {
+    pub(crate) fn new(full: &Scene, class: &Class, steps: &[Step]) -> Self {
         let Some(step) = steps.get(class.at) else { return Self::default() };
         let mut scene = (*without_states(full)).clone();
         // The effects of a power failure are the answer to the step's question.
@@ -70,7 +70,7 @@ impl Board {
     }
 
     /// The CSS class of a part of [`Self::scene`]; empty for most.
-    pub fn class_of(&self, part: &Part) -> &'static str {
+    pub(crate) fn class_of(&self, part: &Part) -> &'static str {
         let mut all = self.scene.parts.iter().zip(&self.classes);
         all.find(|(it, _)| it.id == part.id && it.rect == part.rect).map_or("", |(_, class)| *class)
     }

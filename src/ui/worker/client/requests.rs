@@ -41,13 +41,13 @@ macro_rules! content {
 
 impl Client {
     /// Removes all inputs from the worker.
-    pub async fn reset(&self) -> Result<(), Fault> {
+    pub(crate) async fn reset(&self) -> Result<(), Fault> {
         self.inner.borrow_mut().clear_inputs();
         self.call(Request::Reset).await.map(drop)
     }
 
     /// Sends one input. Bytes are transferred rather than copied; for a file, only the handle is sent.
-    pub async fn add(&self, name: &str, body: Body, command: Option<&str>) -> Result<(), Fault> {
+    pub(crate) async fn add(&self, name: &str, body: Body, command: Option<&str>) -> Result<(), Fault> {
         let name = name.to_owned();
         let request = match command {
             Some(command) => Request::AddOutput { name, command: command.to_owned() },
@@ -62,34 +62,34 @@ impl Client {
     }
 
     /// Starts a comparison: later inputs form the second side.
-    pub async fn aside(&self) -> Result<(), Fault> {
+    pub(crate) async fn aside(&self) -> Result<(), Fault> {
         // Mark the set as incomplete, so that an interrupted upload restarts.
         self.inner.borrow_mut().compared_inputs = vec![u32::MAX];
         self.call(Request::StartComparison).await.map(drop)
     }
 
     /// Analyses the inputs and lays out the first scene.
-    pub async fn analyze(&self, options: &AnalysisOptions) -> Result<(ReportSummary<'static>, Scene), Fault> {
+    pub(crate) async fn analyze(&self, options: &AnalysisOptions) -> Result<(ReportSummary<'static>, Scene), Fault> {
         content!(Analysis, self.call(Request::Analyze(options.clone())).await?)
     }
 
     /// Fetches the scene of a view.
-    pub async fn scene(&self, request: &LayoutRequest) -> Result<Scene, Fault> {
+    pub(crate) async fn scene(&self, request: &LayoutRequest) -> Result<Scene, Fault> {
         content!(Scene, self.call(Request::Scene(request.clone())).await?)
     }
 
     /// Fetches the architecture diagram, laid out for the requested size.
-    pub async fn diagram(&self, request: &DiagramRequest) -> Result<Scene, Fault> {
+    pub(crate) async fn diagram(&self, request: &DiagramRequest) -> Result<Scene, Fault> {
         content!(Scene, self.call(Request::Diagram(request.clone())).await?)
     }
 
     /// Fetches the headline and the diagram of a text, without changing the worker's inputs.
-    pub async fn sample(&self, text: &str, request: &DiagramRequest) -> Result<(Phrase, Scene), Fault> {
+    pub(crate) async fn sample(&self, text: &str, request: &DiagramRequest) -> Result<(Phrase, Scene), Fault> {
         content!(Sample, self.call(Request::Sample { text: text.to_owned(), request: request.clone() }).await?)
     }
 
     /// Checks whether a pod or workload can connect to `to`.
-    pub async fn reach(&self, from: &str, to: &str) -> Result<Connection, Fault> {
+    pub(crate) async fn reach(&self, from: &str, to: &str) -> Result<Connection, Fault> {
         content!(Connection, self.call(Request::Reach { from: from.to_owned(), to: to.to_owned() }).await?)
     }
 
@@ -102,37 +102,37 @@ impl Client {
     }
 
     /// Searches for objects.
-    pub async fn find(&self, query: &str) -> Result<Vec<ObjectRef>, Fault> {
+    pub(crate) async fn find(&self, query: &str) -> Result<Vec<ObjectRef>, Fault> {
         content!(Objects, self.call(Request::Find { query: query.to_owned() }).await?)
     }
 
     /// Fetches rows of the table.
-    pub async fn rows(&self, request: &RowsRequest) -> Result<Rows, Fault> {
+    pub(crate) async fn rows(&self, request: &RowsRequest) -> Result<Rows, Fault> {
         content!(Rows, self.call(Request::Rows(request.clone())).await?)
     }
 
     /// Fetches the explanation of a part.
-    pub async fn explain(&self, part: &PartId) -> Result<Explanation, Fault> {
+    pub(crate) async fn explain(&self, part: &PartId) -> Result<Explanation, Fault> {
         content!(Explanation, self.call(Request::Explain { part: part_word(part) }).await?)
     }
 
     /// Fetches the fault view of the incident with this index.
-    pub async fn fault(&self, incident: usize) -> Result<Vec<Group>, Fault> {
+    pub(crate) async fn fault(&self, incident: usize) -> Result<Vec<Group>, Fault> {
         content!(Fault, self.call(Request::Fault { incident }).await?)
     }
 
     /// Simulates failures.
-    pub async fn course(&self, failures: &[Failure]) -> Result<Course, Fault> {
+    pub(crate) async fn course(&self, failures: &[Failure]) -> Result<Course, Fault> {
         content!(Course, self.call(Request::Course(failures.to_vec())).await?)
     }
 
     /// Fetches the steps of the guided lesson.
-    pub async fn steps(&self) -> Result<Vec<Step>, Fault> {
+    pub(crate) async fn steps(&self) -> Result<Vec<Step>, Fault> {
         content!(Steps, self.call(Request::Steps).await?)
     }
 
     /// Fetches a set of questions about the cluster.
-    pub async fn lesson(&self, set: u32) -> Result<Vec<Question>, Fault> {
+    pub(crate) async fn lesson(&self, set: u32) -> Result<Vec<Question>, Fault> {
         content!(Questions, self.call(Request::Lesson { set }).await?)
     }
 
@@ -142,35 +142,35 @@ impl Client {
     }
 
     /// Fetches the number of secrets in each text.
-    pub async fn secrets(&self) -> Result<Vec<Vec<Tally>>, Fault> {
+    pub(crate) async fn secrets(&self) -> Result<Vec<Vec<Tally>>, Fault> {
         content!(Secrets, self.call(Request::Secrets).await?)
     }
 
     /// Fetches lines `from..to` of a source.
-    pub async fn lines(&self, source: u32, from: u32, to: u32) -> Result<Vec<String>, Fault> {
+    pub(crate) async fn lines(&self, source: u32, from: u32, to: u32) -> Result<Vec<String>, Fault> {
         content!(Lines, self.call(Request::Lines { source, from, to }).await?)
     }
 
     /// Fetches the input with this index in the form that may be stored: a `Uint8Array`, or `undefined` if it is too large. `beside`
     /// selects the second side of a comparison.
-    pub async fn storable(&self, input: u32, beside: bool) -> Result<JsValue, Fault> {
+    pub(crate) async fn storable(&self, input: u32, beside: bool) -> Result<JsValue, Fault> {
         let buffers = self.exchange(Request::Storable { input: input as usize, beside }, None).await?;
         Ok(buffers.get(1))
     }
 
     /// Opens a drill.
-    pub async fn drill(&self, payload: &str) -> Result<Opened, Fault> {
+    pub(crate) async fn drill(&self, payload: &str) -> Result<Opened, Fault> {
         content!(OpenedDrill, self.call(Request::OpenDrill { payload: payload.to_owned() }).await?)
     }
 
     /// Runs a command in a drill.
-    pub async fn drill_ask(&self, payload: &str, command: &str) -> Result<Reply, Fault> {
+    pub(crate) async fn drill_ask(&self, payload: &str, command: &str) -> Result<Reply, Fault> {
         let request = Request::RunDrillCommand { payload: payload.to_owned(), command: command.to_owned() };
         content!(DrillReply, self.call(request).await?)
     }
 
     /// Fetches completions for the last word of a command.
-    pub async fn drill_complete(&self, payload: &str, command: &str) -> Result<Vec<String>, Fault> {
+    pub(crate) async fn drill_complete(&self, payload: &str, command: &str) -> Result<Vec<String>, Fault> {
         let request = Request::CompleteDrillCommand { payload: payload.to_owned(), command: command.to_owned() };
         content!(Completions, self.call(request).await?)
     }

@@ -7,9 +7,9 @@
 //!     + FullyQualifiedErrorId : NativeCommandError
 //! ```
 
+use porthole_base::command_line::clients::is_tool;
 use porthole_base::phrase;
 
-use crate::ingest::command::is_tool;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::sentence_meaning;

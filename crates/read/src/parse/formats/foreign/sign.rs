@@ -6,7 +6,7 @@ use crate::ingest::window::Lookahead;
 
 /// A signature and the program that prints it.
 #[derive(Clone, Copy, Debug)]
-pub struct Sign {
+pub(crate) struct Sign {
     /// The program with its subcommand: `docker ps`.
     pub program: &'static str,
     /// A pattern for the first line, and for each line below it.
