@@ -7,7 +7,7 @@ use super::{first_word, report, words};
 use crate::support::prose::is_han;
 use crate::support::source::{Source, product, sources};
 
-/// The code that must not depend on wording, as path prefixes. `crates/diagnose/src/render` is exempt.
+/// The code that must not depend on wording, as path prefixes.
 const LOGIC: [&str; 5] = [
     "crates/diagnose/src/",
     "crates/model/src/query/",
@@ -15,6 +15,9 @@ const LOGIC: [&str; 5] = [
     "crates/explain/src/compare/follow_up.rs",
     "crates/share/src",
 ];
+
+/// The parts of it that write the words.
+const RENDERING: [&str; 2] = ["crates/diagnose/src/render", "crates/share/src/headline.rs"];
 
 /// Code that two rules share belongs in `model` or in `diagnose::families`.
 #[test]
@@ -157,9 +160,9 @@ fn no_logic_reads_rendered_text() {
     for prefix in LOGIC {
         assert!(all.iter().any(|file| file.path.starts_with(prefix)), "{prefix} has moved");
     }
-    let is_logic = |path: &str| LOGIC.iter().any(|prefix| path.starts_with(prefix)) && !path.starts_with("crates/diagnose/src/render");
+    let is_in = |prefixes: &[&str], path: &str| prefixes.iter().any(|prefix| path.starts_with(prefix));
     let mut violations = Vec::new();
-    for source in all.iter().filter(|it| is_logic(&it.path)) {
+    for source in all.iter().filter(|it| is_in(&LOGIC, &it.path) && !is_in(&RENDERING, &it.path)) {
         let places = reads_of_rendered_text(source.product_code());
         violations.extend(places.into_iter().map(|at| format!("{}:{}: use a typed value", source.path, source.line(at))));
     }

@@ -99,6 +99,11 @@ pub fn is_bare_value(text: &str) -> bool {
 }
 
 impl Cluster {
+    /// The messages of kubectl that `wanted` selects.
+    pub fn messages_where(&self, wanted: fn(&KubectlMessage) -> bool) -> Vec<&KubectlMessage> {
+        self.messages.iter().filter(|it| wanted(it)).collect()
+    }
+
     /// The pods known to run on that node, in order.
     pub fn pods_on<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.pods_at(self.on_node.get(node).map_or(&[], Vec::as_slice))

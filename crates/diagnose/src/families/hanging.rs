@@ -2,18 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
-use porthole_base::phrase;
 use porthole_base::span::Span;
 use porthole_base::strings::without_ordinal;
 use porthole_base::time::parse_age;
 use porthole_model::cluster::Cluster;
 use porthole_model::pod::Pod;
-use porthole_model::query::pods::{on_lost_node, pod_line, pod_names, pod_status};
+use porthole_model::query::pods::{on_lost_node, pod_line, pod_status};
 use porthole_model::query::workload::{workload_name, youngest_sibling};
-
-use crate::result::finding::Finding;
 
 /// Well above the usual grace period (30 s); longer ones are rare.
 const LONG_SECS: i64 = 300;
@@ -125,23 +121,4 @@ pub fn of_stateful_set(pod: &Pod) -> bool {
         Some(owner) => owner.value.kind == Kind::StatefulSet,
         None => without_ordinal(&pod.id.name).is_some(),
     }
-}
-
-/// A sentence about the `StatefulSet` pods on lost nodes, which Kubernetes does not replace. Pods without a known node count if they got
-/// stuck together.
-pub(crate) fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
-    let nodes: BTreeSet<_> =
-        members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
-    let on_them = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter(|pod| on_lost_node(cluster, pod));
-    let together = members.iter().filter(|it| it.rule == "pods-hang-together").flat_map(|it| it.objects());
-    let together = together.filter_map(|id| cluster.pods.get(id)).filter(|pod| pod.node.is_none());
-    let hangs = |pod: &&Pod| pod_status(pod).starts_with("Terminating") && of_stateful_set(pod);
-    let left: Vec<&Pod> = on_them.chain(together).filter(hangs).collect();
-    (!left.is_empty()).then(|| {
-        phrase!(
-            "Kubernetes will not replace {which} until the node recovers or is deleted.",
-            "{which}：节点恢复或被删除之前，不会有替代的 Pod。",
-            which = pod_names(&left)
-        )
-    })
 }

@@ -8,11 +8,6 @@ use crate::prelude::*;
 use crate::result::finding::Place;
 use crate::texts::families_kubectl_errors as texts;
 
-/// The messages that `wanted` selects.
-pub fn messages_where(cluster: &Cluster, wanted: fn(&KubectlMessage) -> bool) -> Vec<&KubectlMessage> {
-    cluster.messages.iter().filter(|it| wanted(it)).collect()
-}
-
 /// Whether the message matches an entry of the catalogue with this signal.
 pub(crate) fn has_signal(message: &KubectlMessage, signal: &str) -> bool {
     look_up(&message.text, Circumstances::default()).sign == signal

@@ -1,6 +1,6 @@
 //! The impact of an incident in words: what is down, what still works, and what one more failure would do.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
@@ -11,10 +11,11 @@ use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
+use porthole_model::query::pods::{on_lost_node, pod_names, pod_status};
 use porthole_model::query::replicas::{Replicas, Serving};
 use porthole_model::records::Record;
 
-use crate::families::hanging::unreplaced;
+use crate::families::hanging::of_stateful_set;
 use crate::rank::{is_not_ready, pods_down};
 use crate::render::dependents;
 use crate::render::story::RenderedStory;
@@ -287,5 +288,24 @@ fn other_pods(cluster: &Cluster, replicas: &Replicas<'_>, down: &Set<&ObjectRef>
         section: Section::StillWorks,
         topic: Topic::AllPods,
         phrase: phrase!("The other {rest} listed pods are ready.", "列表中其余 {rest} 个 Pod 均已就绪。", rest = rest()),
+    })
+}
+
+/// A sentence about the `StatefulSet` pods on lost nodes, which Kubernetes does not replace. Pods without a known node count if they got
+/// stuck together.
+fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
+    let nodes: BTreeSet<_> =
+        members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
+    let on_them = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter(|pod| on_lost_node(cluster, pod));
+    let together = members.iter().filter(|it| it.rule == "pods-hang-together").flat_map(|it| it.objects());
+    let together = together.filter_map(|id| cluster.pods.get(id)).filter(|pod| pod.node.is_none());
+    let hangs = |pod: &&Pod| pod_status(pod).starts_with("Terminating") && of_stateful_set(pod);
+    let left: Vec<&Pod> = on_them.chain(together).filter(hangs).collect();
+    (!left.is_empty()).then(|| {
+        phrase!(
+            "Kubernetes will not replace {which} until the node recovers or is deleted.",
+            "{which}：节点恢复或被删除之前，不会有替代的 Pod。",
+            which = pod_names(&left)
+        )
     })
 }

@@ -28,7 +28,7 @@ pub(super) const RULE: Rule = Rule {
 const NOT_YET_VALID: [&str; 2] = ["kubeadm-cert-not-yet-valid", "x509-not-yet-valid"];
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(input, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
+    let errors = input.messages_where(|it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
     let listed: Vec<_> = input.logs_meaning("kubeadm-cert-expired").collect();
     let Some(first) = errors.first() else { return of_list(input, &listed) };
     let address = kubectl_errors::server_address(input, &errors);
@@ -114,7 +114,7 @@ fn both_expired(_: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> 
 
 /// The nodes stopped reporting within an hour after it expired.
 fn expired_then(input: &Input<'_>, _: &Candidate, _: &Candidate) -> Option<Wording> {
-    let errors = kubectl_errors::messages_where(input, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
+    let errors = input.messages_where(|it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
     let until = errors.iter().find_map(|it| Stamp::parse(Validity::read(&it.text).ended?))?;
     let since = lost_together(input).into_iter().find_map(ready_changed)?;
     (0..3600).contains(&(since - until.0)).then(|| say!(nodes_stopped_reporting))

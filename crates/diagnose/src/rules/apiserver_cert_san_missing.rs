@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(input, |it| {
+    let errors = input.messages_where(|it| {
         let other_name = ["certificate is valid for", "doesn't contain any IP SANs", "doesn't match the"];
         kubectl_errors::is_connection_error_of(it, MessageClass::Certificate) && other_name.iter().any(|words| it.text.contains(words))
     });

@@ -35,7 +35,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(input, |it| {
+    let errors = input.messages_where(|it| {
         matches!(it.class, MessageClass::Refused | MessageClass::Timeout | MessageClass::Unreachable)
             && kubectl_errors::is_connection_error(it)
     });

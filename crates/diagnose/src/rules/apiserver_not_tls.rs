@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(input, |it| kubectl_errors::is_connection_error_of(it, MessageClass::NotTls));
+    let errors = input.messages_where(|it| kubectl_errors::is_connection_error_of(it, MessageClass::NotTls));
     let address = kubectl_errors::server_address(input, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::server_argument(address.as_deref());

@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // `(get nodes.metrics.k8s.io)`: a name with a group is an aggregated API; the server itself answers.
-    let errors = kubectl_errors::messages_where(input, |it| {
+    let errors = input.messages_where(|it| {
         it.class == MessageClass::Unavailable
             && !it.text.contains("URL")
             // In that case only a kubelet or a Service is unreachable.

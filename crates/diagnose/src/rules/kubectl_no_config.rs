@@ -21,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// A kubeconfig that this user may not read, or that names a missing file or context.
 fn unusable(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::Kubeconfig);
+    let errors = cluster.messages_where(|it| it.class == MessageClass::Kubeconfig);
     let denied = errors.iter().any(|it| states("file-not-permitted", &it.text));
     let file = errors.iter().find_map(|it| it.text.split_once("open ")?.1.split_once(": ")).map_or("~/.kube/config", |it| it.0);
     // Never `~/.kube/config`, which may hold the access to other clusters.
@@ -41,7 +41,7 @@ fn unusable(cluster: &Cluster) -> Vec<Candidate> {
 
 /// The request went to a proxy and no further.
 fn proxy(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::Proxy));
+    let errors = cluster.messages_where(|it| kubectl_errors::is_connection_error_of(it, MessageClass::Proxy));
     let next = vec![command!("env | grep -i _proxy").suggest(say!(shows_proxy_hosts)), kubectl_errors::show_kubeconfig()];
     kubectl_errors::candidates(
         cluster,
@@ -57,7 +57,7 @@ fn proxy(cluster: &Cluster) -> Vec<Candidate> {
 
 /// No kubeconfig at all.
 fn none(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::NoConfig);
+    let errors = cluster.messages_where(|it| it.class == MessageClass::NoConfig);
     let next = vec![
         command!("ls -l ~/.kube/config /etc/kubernetes/admin.conf; echo \"KUBECONFIG=$KUBECONFIG\"; id -un")
             .suggest(say!(shows_existing_kubeconfigs)),

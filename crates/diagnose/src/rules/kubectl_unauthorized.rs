@@ -26,7 +26,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 
 /// The credential program of the kubeconfig is missing or failed, so no request was sent.
 fn no_credentials(cluster: &Cluster) -> Vec<Candidate> {
-    let errors = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::CredentialPlugin);
+    let errors = cluster.messages_where(|it| it.class == MessageClass::CredentialPlugin);
     let program = errors.iter().find_map(|it| slot(&["kube-exec-plugin-missing", "kube-exec-plugin-failed"], "plugin", &it.text));
     let program = program.as_deref().unwrap_or("`user.exec`");
     let missing = errors.iter().any(|it| states("kube-exec-plugin-missing", &it.text));
@@ -46,9 +46,8 @@ fn no_credentials(cluster: &Cluster) -> Vec<Candidate> {
 /// A server answered 401.
 fn refused(cluster: &Cluster) -> Vec<Candidate> {
     // With `( pods/log web)`, the kubelet refuses the API server.
-    let errors = kubectl_errors::messages_where(cluster, |it| {
-        it.class == MessageClass::Unauthorized && !Request::read(&it.text).is_some_and(Request::is_for_kubelet)
-    });
+    let errors = cluster
+        .messages_where(|it| it.class == MessageClass::Unauthorized && !Request::read(&it.text).is_some_and(Request::is_for_kubelet));
     let oc = cluster.programs.iter().any(|it| it.value == "oc");
     let mut next = vec![kubectl_errors::show_kubeconfig()];
     if oc {

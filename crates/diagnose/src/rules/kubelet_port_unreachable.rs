@@ -6,7 +6,6 @@ use porthole_catalogue::stated::states;
 use porthole_catalogue::target::{KUBELET_PORT, kubelet_in};
 use porthole_model::cluster::MessageClass;
 
-use crate::families::kubectl_errors;
 use crate::prelude::*;
 use crate::texts::rules_kubelet_port_unreachable as texts;
 
@@ -22,9 +21,8 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // Source: kubernetes/kubernetes, `pkg/registry/core/pod/strategy.go` (`containerLogs`, `exec`), apimachinery `proxy`: "error dialing backend".
-    let errors = kubectl_errors::messages_where(input, |it| {
-        is_answer(&it.text) && (kubelet_in(&it.text).is_some() || it.text.contains("error dialing backend"))
-    });
+    let errors =
+        input.messages_where(|it| is_answer(&it.text) && (kubelet_in(&it.text).is_some() || it.text.contains("error dialing backend")));
     let Some(first) = errors.first() else { return Vec::new() };
     let text = first.text.as_str();
     let kubelet = kubelet_in(text);

@@ -99,7 +99,7 @@ fn part(cluster: &Cluster, role: Role, name: &str, address: Option<&str>) -> Ite
 
 /// The chain from kubectl to an unreachable API server.
 fn to_server(cluster: &Cluster) -> Vec<Item> {
-    let errors = kubectl_errors::messages_where(cluster, |it| {
+    let errors = cluster.messages_where(|it| {
         matches!(it.class, MessageClass::Refused | MessageClass::Timeout | MessageClass::Unreachable)
             && kubectl_errors::is_connection_error(it)
     });
