@@ -52,7 +52,7 @@ serve: ## installs what is missing, builds the page and serves it on this machin
 dev: build-tools ## serves a debug build that reloads after each edit; leaves dist/ alone
 	@trunk serve --dist target/dev --port $(PORT)
 
-page: build-tools ## builds target/page/porthole.html without optimisation: the quickest way to see an edit in the page
+page: build-tools ## builds target/page/porthole.html, with little optimisation: the quickest way to see an edit in the page
 	@trunk build --dist target/page >&2
 	@mv target/page/index.html target/page/porthole.html
 	@echo $(CURDIR)/target/page/porthole.html
