@@ -73,7 +73,7 @@ install_wasm_bindgen() {
 install_kubernetes() {
   local version=1.34 root
   root=$cache/kubernetes-$version
-  need node || { say "node is missing: install Node.js 20 or newer"; exit 1; }
+  need node || { say "node is missing: install Node.js 26 or newer"; exit 1; }
   need openssl || debian "creates the API server's signing key" openssl
   need etcd && need kube-apiserver && need kube-controller-manager && need kube-scheduler && need kubectl && return
   if [ ! -x "$root/bin/kube-apiserver" ]; then
@@ -124,7 +124,7 @@ install_powershell() {
 }
 
 npm_packages() {
-  need npm || { say "npm is missing: install Node.js 20 or newer"; exit 1; }
+  need npm || { say "npm is missing: install Node.js 26 or newer"; exit 1; }
   if ! cmp -s package-lock.json node_modules/installed.json; then
     say "npm packages of package.json: check scripts and styles, drive the browser in tests; under a minute"
     npm ci --silent --no-audit --no-fund >&2

@@ -10,7 +10,7 @@ on:
 permissions: {}
 
 env:
-  RUST_VERSION: 1.95.0 # as in test.yml, which builds the page
+  RUST_VERSION: 1.100.1 # as in test.yml, which builds the page
 
 defaults:
   run:

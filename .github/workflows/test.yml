@@ -18,7 +18,7 @@ permissions:
   contents: read
 
 env:
-  RUST_VERSION: 1.95.0 # as in release.yml
+  RUST_VERSION: 1.100.1 # as in release.yml
   RESTORE_CACHE: ${{ !inputs.publish }}
   CARGO_INCREMENTAL: 0
   CARGO_PROFILE_DEV_CODEGEN_UNITS: 4 # as in `make ci`

@@ -58,7 +58,7 @@ export async function drain(servers, node, timeout) {
   const started = Date.now();
   const running = kubectl(servers, `drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout=${timeout}s`);
   let [last, changed] = ['', started];
-  for (let exited = false; !exited; ) {
+  for (let exited = false; !exited;) {
     exited = Boolean(await Promise.race([running, wait(500)]));
     const now = await state(servers);
     if (now !== last) [last, changed] = [now, Date.now()];

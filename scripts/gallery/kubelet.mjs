@@ -312,7 +312,7 @@ export function kubelets(servers, clock, { entry = [], flat }) {
     async settle() {
       let last = '';
       const until = Date.now() + 45e3;
-      for (let same = 0; same < 4; ) {
+      for (let same = 0; same < 4;) {
         if (Date.now() > until) throw new Error('the cluster does not come to rest');
         await work();
         await wait(300);

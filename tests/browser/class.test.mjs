@@ -236,7 +236,7 @@ test('every step links to the reference, and Back keeps the answers', async (t) 
   const side = page.locator('.class-side');
   const ways = [() => page.getByRole('button', { name: 'Back to the lesson' }).click(), () => page.keyboard.press('Escape'), () => page.goBack()];
   let links = 0;
-  for (let last = false; !last; ) {
+  for (let last = false; !last;) {
     await uncover(page);
     const [step, before, names] = [await title.textContent(), await side.textContent(), await page.locator('.class-links a').allTextContents()];
     assert.ok(names.length > 0, step);

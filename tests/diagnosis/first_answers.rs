@@ -43,7 +43,7 @@ fn report(text: &str) -> Vec<Block> {
 fn first_answer(blocks: &[Block]) -> String {
     let mut blocks = blocks.iter().skip_while(|block| matches!(block, Block::Title(_)));
     let (severity, headline) = match blocks.next() {
-        Some(Block::Heading { severity, text }) => (severity.map(|it| format!("{it:?} ")).unwrap_or_default(), text.as_str()),
+        Some(Block::Heading { severity, text }) => (severity.map_or_default(|it| format!("{it:?} ")), text.as_str()),
         Some(Block::Paragraph(text)) => return text.split_inclusive(". ").next().unwrap_or_default().trim().to_owned(),
         other => panic!("the report starts with {other:?}"),
     };

@@ -30,8 +30,8 @@ fn verdicts(report: &Report) -> BTreeSet<String> {
 /// READY, STATUS and RESTARTS as kubectl prints them.
 fn pods(report: &Report) -> Vec<String> {
     let of = |pod: &porthole_model::pod::Pod| {
-        let ready = pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)).unwrap_or_default();
-        let status = pod.status.as_ref().map(|it| it.value.clone()).unwrap_or_default();
+        let ready = pod.ready.as_ref().map_or_default(|it| format!("{}/{}", it.value.ready, it.value.total));
+        let status = pod.status.as_ref().map_or_default(|it| it.value.clone());
         format!("{} {ready} {status} {}", pod.id, pod.restarts.as_ref().map_or(0, |it| it.value.count))
     };
     report.cluster.pods.values().map(of).collect()

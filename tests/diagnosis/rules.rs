@@ -19,7 +19,7 @@ fn is_chosen(rule: &str) -> bool {
 
 fn cases(rule: &str, prefix: &str) -> Vec<PathBuf> {
     let folder = Path::new("tests/rules").join(rule);
-    let mut files: Vec<PathBuf> = std::fs::read_dir(&folder).map(|it| it.map(|it| it.unwrap().path()).collect()).unwrap_or_default();
+    let mut files: Vec<PathBuf> = std::fs::read_dir(&folder).map_or_default(|it| it.map(|it| it.unwrap().path()).collect());
     files.retain(|path| path.file_name().unwrap().to_string_lossy().starts_with(prefix));
     files.sort();
     files

@@ -14,9 +14,9 @@ use crate::support::read;
 pub(super) fn words(scene: &Scene) -> String {
     let text = |caption: &Caption| caption_text(caption, Lang::En);
     let of_part = |part: &Part| format!("{:?}: {}\n", part.health, part.captions.iter().map(text).collect::<Vec<_>>().join("; "));
-    let name = |id: &PartId| scene.parts.iter().find(|part| part.id == *id).unwrap().captions.first().map(text).unwrap_or_default();
+    let name = |id: &PartId| scene.parts.iter().find(|part| part.id == *id).unwrap().captions.first().map_or_default(text);
     let arrows = scene.edges.iter().map(|edge| {
-        format!("{:?}: {} > {}; {}\n", edge.health, name(&edge.from), name(&edge.to), edge.label.as_ref().map(text).unwrap_or_default())
+        format!("{:?}: {} > {}; {}\n", edge.health, name(&edge.from), name(&edge.to), edge.label.as_ref().map_or_default(text))
     });
     scene.parts.iter().map(of_part).chain(arrows).collect()
 }

@@ -63,7 +63,7 @@ fn a_pod_shows_how_far_its_start_got() {
         ("exit-137-oom/fires-two-lines", "???????X?"),
     ] {
         let groups = groups(path);
-        let items = groups.iter().find(|it| it.form == Form::Steps).map(|it| it.items.as_slice()).unwrap_or_default();
+        let items = groups.iter().find(|it| it.form == Form::Steps).map_or_default(|it| it.items.as_slice());
         assert_eq!(items.iter().map(sign).collect::<String>(), steps, "{path}");
         let failing = items.iter().find(|it| it.state == State::Failed || it.state == State::Look).expect("a failing step");
         assert!(failing.line.is_some() && !failing.why.zh.is_empty(), "{path} says why and where");

@@ -56,7 +56,7 @@ fn describe(text: &str) -> String {
     for block in read {
         let (from, to) = block.lines;
         let part = block.part;
-        let resource = part.resource.as_deref().map(|it| format!(" {it}")).unwrap_or_default();
+        let resource = part.resource.as_deref().map_or_default(|it| format!(" {it}"));
         let sure = if part.sure == MatchCertainty::Certain { String::new() } else { format!(", {:?}", part.sure) };
         writeln!(out, "{from}-{to} {}{resource} {}: {}{sure}", part.format, part.rows, part.taken_for.en).unwrap();
         for (line, description) in records.0.iter().filter(|(line, _)| (from..=to).contains(line)) {

@@ -40,7 +40,7 @@ impl Sink for Lines {
 fn describe(it: &LogLine<'_>) -> String {
     let place: Vec<&str> = [it.of.namespace, it.of.name, it.of.program].into_iter().flatten().collect();
     let signature = if it.signature.is_empty() { "-" } else { it.signature };
-    let at = it.at.map(|at| at.utc()).unwrap_or_default();
+    let at = it.at.map_or_default(|at| at.utc());
     let message: String = it.message.chars().take(60).collect();
     format!("{:?} {signature} [{}] {at} {message}", it.level, place.join("/"))
 }

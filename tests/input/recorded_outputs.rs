@@ -53,8 +53,8 @@ fn one_cluster_in_every_form() {
     let of = |report: &Report| -> Vec<(String, String, String, u64)> {
         let pods = report.cluster.pods.values();
         pods.map(|pod| {
-            let ready = pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)).unwrap_or_default();
-            let status = pod.status.as_ref().map(|it| it.value.clone()).unwrap_or_default();
+            let ready = pod.ready.as_ref().map_or_default(|it| format!("{}/{}", it.value.ready, it.value.total));
+            let status = pod.status.as_ref().map_or_default(|it| it.value.clone());
             (pod.id.to_string(), ready, status, pod.restarts.as_ref().map_or(0, |it| it.value.count))
         })
         .collect()

@@ -47,7 +47,7 @@ fn the_lesson_is_sorted_by_state_and_restarts_and_filtered() {
     let some = page(&report, &RowsRequest { filter: "CrashLoop kube-api".to_owned(), ..all() });
     assert_eq!(some.total, 1);
     assert_eq!(page(&report, &RowsRequest { filter: "no-such-thing".to_owned(), ..all() }).total, 0);
-    assert_eq!(decode::<Option<Rows>>(&encode(&Some(some.clone())).unwrap()), Ok(Some(some)), "they cross as they are");
+    assert_eq!(decode::<Option<Rows>>(&encode(&Some(some.clone())).unwrap()).unwrap(), Some(some), "they cross as they are");
 }
 
 #[test]

@@ -154,8 +154,7 @@ fn the_lesson_is_drawn_with_its_missing_etcd() {
     assert_eq!(edges, scene.edges.len());
     // The relative positions of nested boxes add up to their positions in the scene.
     let of = |id: &str| elements.iter().position(|it| it.attributes.contains(&("id".to_owned(), id.to_owned())));
-    let get =
-        |at: usize, name: &str| elements[at].attributes.iter().find(|(it, _)| it == name).map(|(_, it)| it.clone()).unwrap_or_default();
+    let get = |at: usize, name: &str| elements[at].attributes.iter().find(|(it, _)| it == name).map_or_default(|(_, it)| it.clone());
     for (i, part) in scene.parts.iter().enumerate().filter(|(_, it)| !matches!(it.shape, Shape::Section | Shape::Label)) {
         let (mut x, mut y) = (0, 0);
         let mut at = of(&format!("p{i}"));

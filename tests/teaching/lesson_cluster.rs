@@ -41,7 +41,7 @@ fn the_cluster() {
     let cluster = session(&seed()).analyze().cluster;
     let mut out = String::new();
     for node in cluster.nodes.values() {
-        let text = |it: &Option<porthole_base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone()).unwrap_or_default();
+        let text = |it: &Option<porthole_base::span::Seen<String>>| it.as_ref().map_or_default(|it| it.value.clone());
         writeln!(
             out,
             "{} {} {:?} {} {} {}",
@@ -55,11 +55,8 @@ fn the_cluster() {
         .unwrap();
     }
     for pod in cluster.pods.values() {
-        let component = pod
-            .component
-            .as_ref()
-            .map(|it| format!("{} {:?} {:?} {:?}", it.product, it.role, it.placement, it.certainty))
-            .unwrap_or_default();
+        let component =
+            pod.component.as_ref().map_or_default(|it| format!("{} {:?} {:?} {:?}", it.product, it.role, it.placement, it.certainty));
         let (status, restarts) = (pod.status.as_ref().unwrap(), pod.restarts.as_ref().unwrap());
         writeln!(out, "{} [{component}] {} {:?}", pod.id, status.value, restarts.value).unwrap();
     }
@@ -71,7 +68,7 @@ fn the_cluster() {
     writeln!(out, "etcd {:?} {:?} converged {:?}", cluster.topology.etcd, cluster.topology.quorum, cluster.topology.converged).unwrap();
     writeln!(out, "endpoints {:?}", cluster.endpoints.iter().map(|it| (&it.value.what, &it.value.host, it.value.port)).collect::<Vec<_>>())
         .unwrap();
-    writeln!(out, "now at least {}", cluster.now.as_ref().map(|it| it.value.utc()).unwrap_or_default()).unwrap();
+    writeln!(out, "now at least {}", cluster.now.as_ref().map_or_default(|it| it.value.utc())).unwrap();
     insta::assert_snapshot!(out);
 }
 

@@ -10,7 +10,11 @@ runs:
   using: composite
   steps:
     - shell: bash
-      run: apt-get install --yes --no-install-recommends build-essential curl golang-go nodejs npm rustup zstd
+      run: apt-get install --yes --no-install-recommends build-essential curl golang-go libatomic1 rustup zstd
+    - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
+      with:
+        node-version: 26
+        package-manager-cache: false
     # In a container the checkout belongs to another user, and git refuses to read it without this.
     - shell: bash
       run: git config --global --add safe.directory "$GITHUB_WORKSPACE"

@@ -69,7 +69,7 @@ pub(crate) fn compile(mut definitions: Vec<Definition>) -> Result<(String, Vec<u
     let sample: String = anchors.iter().flat_map(|(anchor, _)| [anchor.as_str(), " "]).collect();
     index.anchors_for_info =
         Literals::rare_in(anchors.iter().map(|(anchor, matches_info)| if *matches_info { anchor } else { "" }), &sample);
-    Ok((json, postcard::to_allocvec(&index).map_err(|error| error.to_string())?))
+    Ok((json, postcard::to_vec(&index).map_err(|error| error.to_string())?))
 }
 
 /// Returns the common words, which it leaves out.

@@ -128,7 +128,7 @@ pub fn stated(outer: Meaning, context: Context<'_>) -> Chain {
     };
     Chain {
         inner: inside.as_ref().map(|it| it.cause().clone()),
-        target: inside.map(|it| it.target).unwrap_or_default(),
+        target: inside.map_or_default(|it| it.target),
         is_stated: true,
         ..Chain::of(with_variant(outer, &reason, Context { holds: &holds, ..context }))
     }

@@ -190,8 +190,8 @@ fn to_entry(definition: &'static Definition) -> Entry {
         info: definition.matches_info,
         says: list(&definition.patterns),
         not: list(&definition.unless),
-        en: definition.en.as_ref().map(to_text).unwrap_or_default(),
-        zh: definition.zh.as_ref().map(to_text).unwrap_or_default(),
+        en: definition.en.as_ref().map_or_default(to_text),
+        zh: definition.zh.as_ref().map_or_default(to_text),
         next: definition.next.iter().map(to_command).collect(),
         sample: Vec::new(),
     }

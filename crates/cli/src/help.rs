@@ -78,7 +78,7 @@ fn options<'a>(flags: impl Iterator<Item = &'a Flag>, lang: Lang) -> Section {
             Value::File => text!("FILE", "文件").get(lang).to_owned(),
             Value::OneOf(names) => names().join("|"),
         };
-        let short = flag.short.map(|letter| format!("-{letter}, ")).unwrap_or_default();
+        let short = flag.short.map_or_default(|letter| format!("-{letter}, "));
         (format!("{short}--{} {value}", flag.long).trim_end().to_owned(), flag.help.get(lang))
     };
     Section::Table(OPTIONS.get(lang), flags.map(row).collect())

@@ -25,7 +25,7 @@ pub(crate) fn compile(files: &[File], texts: &[File]) -> Result<Vec<u8>> {
             Ok(lists)
         })?);
     }
-    Ok(postcard::to_allocvec(&all).map_err(|error| error.to_string())?)
+    Ok(postcard::to_vec(&all).map_err(|error| error.to_string())?)
 }
 
 fn complete_causes(list: &mut Causes) -> Result<()> {

@@ -81,7 +81,7 @@ impl Rule {
     }
 
     pub(crate) fn candidates_for(&'static self, input: &Input<'_>, others: &[Candidate]) -> Vec<Candidate> {
-        self.for_effects.map(|search| self.sign(search(input, others)).collect()).unwrap_or_default()
+        self.for_effects.map_or_default(|search| self.sign(search(input, others)).collect())
     }
 
     fn sign(&'static self, candidates: Vec<Candidate>) -> impl Iterator<Item = Candidate> {

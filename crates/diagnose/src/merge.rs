@@ -166,7 +166,7 @@ fn better_check(
     }
     // A rule about the wrapper does not know a specific cause inside it.
     let chain = &reading.chain;
-    let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
+    let outer = (chain.inner.is_none() || candidate.depth < Depth::Cause).then_some(&chain.outer);
     let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
     // The entry can be the reason only of a rule that quotes its line.
     if let Some(at) = ids.iter().find_map(|id| on_line.iter().find(|at| checks.get(**at).is_some_and(|check| check.id == *id))) {

@@ -37,7 +37,7 @@ fn phrase_of(caption: &Caption) -> Phrase {
         Caption::JoinedByName => phrase!("Service inferred from its name", "Service 按名称推断"),
         Caption::Setting(setting) => setting.phrase(),
         Caption::Reason(words) => words.clone(),
-        Caption::Component(id) => record(id).map(|record| record.label.phrase()).unwrap_or_default(),
+        Caption::Component(id) => record(id).map_or_default(|record| record.label.phrase()),
         Caption::Section(section) => section_name(*section).phrase(),
         Caption::NodeLine { ip, roles, version } => {
             let roles = (!roles.is_empty()).then_some(roles);

@@ -51,7 +51,7 @@ fn line(out: &mut String, at: usize, edge: &Edge, scene: &Scene, words: CaptionT
     let find = |id| scene.parts.iter().enumerate().find(|(_, it)| it.id == id);
     let (Some((from, source)), Some((to, target))) = (find(edge.from.clone()), find(edge.to.clone())) else { return };
     let [first, between @ .., last] = edge.points.as_slice() else { return };
-    let label = edge.label.as_ref().map(|it| xml(&words(it))).unwrap_or_default();
+    let label = edge.label.as_ref().map_or_default(|it| xml(&words(it)));
     let dashed = if matches!(edge.health, Health::Ok | Health::Look) { "" } else { "dashed=1;" };
     let style = format!(
         "rounded=1;endArrow=block;endFill=1;strokeWidth=2;fontSize=11;labelBackgroundColor=#ffffff;strokeColor={0};fontColor={0};{dashed}{1}{2}",

@@ -29,7 +29,7 @@ fn name(scene: &Scene, part: &Part, lang: Lang) -> String {
     if part.captions.is_empty() {
         return text!("the namespaces", "各命名空间").get(lang).to_owned();
     }
-    let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
+    let title = part.captions.first().map_or_default(|it| caption_text(it, lang));
     node_of(scene, part).map_or(title.clone(), |node| format!("{title} ({node})"))
 }
 

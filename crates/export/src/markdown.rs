@@ -49,7 +49,7 @@ fn quotation(it: &Quotation) -> String {
 }
 
 fn command(it: &Command) -> String {
-    let node = it.node.as_ref().map(|node| format!("[{node}] ")).unwrap_or_default();
+    let node = it.node.as_ref().map_or_default(|node| format!("[{node}] "));
     let comment = format!("{node}{}", it.purpose);
     if comment.is_empty() { it.command.clone() } else { format!("# {}\n{}", comment.trim_end(), it.command) }
 }

@@ -52,7 +52,7 @@ impl Chart<'_> {
             }
             let line = if matches!(edge.health, Health::Ok | Health::Look) { "-->" } else { "-.->" };
             let caption = edge.label.as_ref().map(|it| label(&(self.words)(it))).filter(|it| !it.is_empty());
-            let caption = caption.map(|it| format!("|\"{it}\"|")).unwrap_or_default();
+            let caption = caption.map_or_default(|it| format!("|\"{it}\"|"));
             self.text += &format!("  n{from} {line}{caption} n{to}\n");
         }
         self.text += CLASSES;

@@ -48,7 +48,7 @@ impl<'a> ShortAnswer<'a> {
         let is_named_pod = root.subject.kind == Kind::Pod && !root.subject.is_stand_in();
         let asks_pod = is_named_pod && matches!(next, NextStep::Run(step) if step.safe && incident.settle.contains(step));
         let can_wait = asks_pod && !has_change && is_bare_symptom(diagnosis, incident, root);
-        let fix = Some(fix).filter(|_| !root.fix.en.is_empty() && (!can_wait || essentials.is_some_and(|own| own.has_warning)));
+        let fix = (!root.fix.en.is_empty() && (!can_wait || essentials.is_some_and(|own| own.has_warning))).then_some(fix);
         let impact = glance::impact(diagnosis, incident).into_iter().next().filter(|impact| !says_impact(root, impact));
         Some(Self {
             root,

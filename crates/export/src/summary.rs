@@ -53,7 +53,7 @@ fn of_incident(report: &Report, at: usize, next: NextStep<'_>, lang: Lang, quote
     let Some(incident) = diagnosis.incidents.get(at) else { return Vec::new() };
     let Some(answer) = ShortAnswer::new(diagnosis, incident, next) else { return Vec::new() };
     let in_words = |phrase: &Phrase| plain(phrase.get(lang));
-    let mut rows = vec![(SINCE, glance::first_sign(&report.cluster, diagnosis, incident).as_ref().map(in_words).unwrap_or_default())];
+    let mut rows = vec![(SINCE, glance::first_sign(&report.cluster, diagnosis, incident).as_ref().map_or_default(in_words))];
     rows.extend(answer.impact.iter().map(|impact| (words::HIT, in_words(impact))));
     rows.extend(answer.risk.map(|risk| (words::AT_RISK, in_words(risk))));
     rows.extend(proofs(&answer, &[], &|span| Some(quote(span).text)).iter().map(|(_, text)| (PROOF, as_code(&plain(text)))));

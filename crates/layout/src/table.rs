@@ -142,7 +142,7 @@ fn row(report: &Ranked<'_>, item: &Item<'_>, columns: &[Column]) -> Row {
         part: item.part_id(),
         health: item.health(report),
         cells: columns.iter().map(|it| item.cell(&report.cluster, &it.title)).collect(),
-        finding: item.finding(report).map(|it| it.title.clone()).unwrap_or_default(),
+        finding: item.finding(report).map_or_default(|it| it.title.clone()),
     }
 }
 

@@ -191,7 +191,7 @@ impl Builder {
         let stand_in = !named && whole.is_some() && scheduled.is_none();
         let id = scheduled.unwrap_or_else(|| id(&it.resource, it.namespace.as_deref(), &it.name));
         // Outputs copied without the object's name are named later, with the help of the outputs around them.
-        let about = Some(&id).filter(|_| named || whole.is_none() && !it.name.is_empty()).cloned();
+        let about = (named || whole.is_none() && !it.name.is_empty()).then_some(&id).cloned();
         let what = match id.kind {
             // A node's conditions are useful even without its name: see `nameless_node`.
             Kind::Node | Kind::Pod if !is_name(&id.name) && !stand_in && !subject::describes_nameless_node(it) => None,

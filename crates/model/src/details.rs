@@ -165,7 +165,7 @@ impl Unread {
         let (text, mut tree) = (self.kept.text.whole(), Tree::default());
         // Invalid JSON fails at the same place as in the first read.
         let _ = json::read(&text, self.from, self.line, FILTER, &mut tree);
-        let mut made = tree.root(&text).map(|value| (self.make)(value, &Straight(self.kept.begin))).unwrap_or_default();
+        let mut made = tree.root(&text).map_or_default(|value| (self.make)(value, &Straight(self.kept.begin)));
         masking::fields(&mut made);
         made.insert_all(self.added.iter().cloned());
         made
@@ -176,7 +176,7 @@ impl Deref for Fields {
     type Target = Map<String, Seen<String>>;
 
     fn deref(&self) -> &Self::Target {
-        self.made.get_or_init(|| self.unread.as_ref().map(Unread::read).unwrap_or_default())
+        self.made.get_or_init(|| self.unread.as_ref().map_or_default(Unread::read))
     }
 }
 

@@ -149,7 +149,7 @@ pub fn entries_of(message: &str, logged: Option<&LogFact>) -> Option<[&'static s
 
 /// Those entries with the values of their slots, and the address or file that the message is about.
 pub fn meaning_of(message: &str, logged: Option<&LogFact>) -> Option<chain::Chain> {
-    let circumstances = logged.map(LogFact::circumstances).unwrap_or_default();
+    let circumstances = logged.map_or_default(LogFact::circumstances);
     let context = chain::Context { circumstances, speaker: None, is_application: false, holds: &|_| false, shows: &|_| None };
     chain::read(message, context)
 }

@@ -58,7 +58,7 @@ impl Cluster {
         let fields = self.others.values_mut().flat_map(|object| object.fields.values_mut().map(located));
         for spec in self.graph.specs_mut().chain(self.provenance.revisions.iter_mut().map(|(_, spec)| spec)) {
             let has_pods = spec.pod_spec().is_some();
-            spec.stored_template.iter_mut().chain(Some(&mut spec.root).filter(|_| has_pods)).for_each(|node| add_texts(node, &mut texts));
+            spec.stored_template.iter_mut().chain(has_pods.then_some(&mut spec.root)).for_each(|node| add_texts(node, &mut texts));
         }
         for state in &mut self.provenance.earlier {
             state.cluster.rewrite(rewrite);

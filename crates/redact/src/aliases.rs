@@ -291,7 +291,7 @@ impl Aliases {
             .filter(|_| to == word.len())
             .map(|it| it.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default());
         let bits = bits.and_then(|bits| bits.parse().ok()).filter(|bits| *bits <= 32);
-        let is = self.addresses.alias(Some(address).filter(|_| whole)?, bits)?;
+        let is = self.addresses.alias(whole.then_some(address)?, bits)?;
         let next = self.all.len();
         let at = *self.names.entry(address.to_owned()).or_insert(next);
         if at == next {

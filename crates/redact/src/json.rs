@@ -157,7 +157,7 @@ impl Json {
                 secret(key, value)
             }
             _ if label && is_random(value) => Some(Secret::Token),
-            _ if flag && !value.starts_with('-') => Some(Secret::Password).filter(|_| !is_harmless_value(value)),
+            _ if flag && !value.starts_with('-') => (!is_harmless_value(value)).then_some(Secret::Password),
             _ if key == "auth" && value.len() > 7 && !is_plain_value(value) => Some(Secret::Password),
             _ => secret(key, value),
         };

@@ -90,7 +90,7 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
     // `password=x` and `"password": "x"` are assignments, but `token: x y z` may be a sentence.
     let is_assignment = from > begins || begins == at + 1;
     let value = text.get(from..to).unwrap_or_default();
-    let kind = if literal { Some(Secret::SecretData).filter(|_| !is_harmless_value(value)) } else { secret(key, value) };
+    let kind = if literal { (!is_harmless_value(value)).then_some(Secret::SecretData) } else { secret(key, value) };
     let after = text.get(to..).unwrap_or_default();
     let kind = kind.filter(|_| is_assignment || !starts_sentence(value, after) && !is_cause(value, after))?;
     let to = if ends_with_word(key, "cookie") { cookies_end(text, to) } else { to };

@@ -220,7 +220,7 @@ impl<'a> Writer<'a> {
 
     fn name(&self) -> String {
         let source = self.source.and_then(|at| self.report.sources.get(at as usize));
-        source.map(|it| it.name.strip_prefix(PREFIX).unwrap_or(&it.name).to_owned()).unwrap_or_default()
+        source.map_or_default(|it| it.name.strip_prefix(PREFIX).unwrap_or(&it.name).to_owned())
     }
 
     fn end(&mut self) {

@@ -63,7 +63,7 @@ impl Notes {
         }
         for Correction { source, line: at, told } in &self.corrections {
             let own = |word: &Option<String>| word.clone().unwrap_or_default();
-            let stamp = told.at.map(|it| it.0.to_string()).unwrap_or_default();
+            let stamp = told.at.map_or_default(|it| it.0.to_string());
             let ignored = if told.ignored { "ignored" } else { "" };
             line(&["told", source, &at.to_string(), &own(&told.resource), &own(&told.namespace), &stamp, &own(&told.cluster), ignored]);
         }

@@ -184,7 +184,7 @@ impl<'a> Found<'a> {
                 continue;
             }
             let place = places.range(..=line).next_back().map(|(_, lines)| *lines).filter(|lines| lines.contains(&line));
-            let owner = place.and_then(|lines| owners.range(lines.clone()).next()).map(|(_, id)| id.name.clone()).unwrap_or_default();
+            let owner = place.and_then(|lines| owners.range(lines.clone()).next()).map_or_default(|(_, id)| id.name.clone());
             rows.push(Quote { key: found.key.clone(), owner, count, ..Quote::new(found.kind, found.text.clone()) });
         }
         rows.order_by_key(|row| row.kind);

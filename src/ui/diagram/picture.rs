@@ -61,7 +61,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
     // A what-if changes who can connect, and a search has its own highlights.
     let component = props.selected.filter(|it| it.cell.is_none() && !props.emphasis.searched && simulated.is_none() && scene.is_fitted());
     let overlay = use_memo((props.scene.clone(), component), |(scene, component)| {
-        component.and_then(|it| scene.parts.get(it.part)).map(|part| connections::draw(scene, part)).unwrap_or_default()
+        component.and_then(|it| scene.parts.get(it.part)).map_or_default(|part| connections::draw(scene, part))
     });
     let mut touches = touches.or_else(|| (!overlay.edges.is_empty()).then(|| (vec![false; scene.parts.len()], Vec::new())));
     if let Some((parts, _)) = &mut touches {

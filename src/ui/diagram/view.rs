@@ -71,7 +71,7 @@ pub(crate) fn View(props: &ViewProps) -> Html {
         Callback::from(move |next: Camera| {
             *latest.borrow_mut() = Some(next);
             set_camera.emit(next);
-            let look = Some(next.look()).filter(|_| next != first_camera(&scene, next.window));
+            let look = (next != first_camera(&scene, next.window)).then_some(next.look());
             let (on_look, reported) = (on_look.clone(), reported.clone());
             // Debounced, because browsers rate-limit changes to the URL.
             *settle_timer.borrow_mut() = Some(Timeout::new(SETTLE_MS, move || {
@@ -330,7 +330,7 @@ pub(crate) fn View(props: &ViewProps) -> Html {
         if large { mirror(scene, *lang, *active, &pick) } else { Html::default() }
     });
     let surface = if large {
-        let announcement = scene.parts.get(*active).map(|part| label(scene, part, *lang)).unwrap_or_default();
+        let announcement = scene.parts.get(*active).map_or_default(|part| label(scene, part, *lang));
         html! {
             <>
                 <canvas key="pixels" ref={canvas} class="dg-canvas" role="application" data-view-box={camera.map(Camera::view_box)} tabindex="0" aria-label={name.get(*lang)} aria-describedby="dg-told"
@@ -389,5 +389,5 @@ pub(crate) fn View(props: &ViewProps) -> Html {
 }
 
 fn shown<T>(it: Option<T>, draw: impl FnOnce(T) -> Html) -> Html {
-    it.map(draw).unwrap_or_default()
+    it.map_or_default(draw)
 }

@@ -92,7 +92,7 @@ fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
     };
     let place = app.on_with(|event: InputEvent| {
         let field = event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
-        of(DrillMsg::Place(field.map(|it| it.value()).unwrap_or_default()))
+        of(DrillMsg::Place(field.map_or_default(|it| it.value())))
     });
     let named = !it.place.trim().is_empty() && it.is_placed();
     html! {

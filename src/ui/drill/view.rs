@@ -138,7 +138,7 @@ fn prompt(app: &App, it: &Drilling) -> Html {
             event.prevent_default();
         })
     };
-    let oninput = app.on_with(|event: InputEvent| of(DrillMsg::Type(field(&event).map(|it| it.value()).unwrap_or_default())));
+    let oninput = app.on_with(|event: InputEvent| of(DrillMsg::Type(field(&event).map_or_default(|it| it.value()))));
     // An input element would join the lines of a multi-line paste.
     let onpaste = {
         let app = app.clone();

@@ -27,13 +27,13 @@ pub(crate) fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
     let onsubmit = app.on_with(move |event: SubmitEvent| {
         event.prevent_default();
         // Enter can arrive before the last letters have been rendered, so `reason` may be out of date.
-        let reason = typed.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+        let reason = typed.cast::<HtmlInputElement>().map_or_default(|field| field.value());
         Msg::Dismiss(Dismissal { rule: rule.clone(), subject: Some(subject.clone()), reason: reason.trim().to_owned() })
     });
     // The text is kept in the state, because a new result renders the form again and may move the finding.
     let oninput = app.on_with(move |event: InputEvent| {
         let field = event.target_dyn_into::<HtmlInputElement>();
-        Msg::Dismissing(Some((index, field.map(|it| it.value()).unwrap_or_default())))
+        Msg::Dismissing(Some((index, field.map_or_default(|it| it.value()))))
     });
     html! {
         <form class="dismiss" {onsubmit}>

@@ -19,7 +19,7 @@ use crate::ui::widgets::prose::prose;
 
 /// What the incident of the selected part shows about that part.
 pub(crate) fn fault_of_part(app: &App, part: &Inspection) -> Html {
-    let groups = groups_of(app).map(|all| groups_about(all, part)).unwrap_or_default();
+    let groups = groups_of(app).map_or_default(|all| groups_about(all, part));
     if groups.is_empty() { Html::default() } else { list(app, &groups) }
 }
 
@@ -87,7 +87,7 @@ fn item(app: &App, it: &Item, toggle: Option<(bool, Callback<MouseEvent>)>) -> H
     html! {
         <li class={classes!("fault-item", class)}>
             <div class="fault-head">
-                <span class="fault-sign">{ glyph.map(icon).unwrap_or_default() }<span class="sr-only">{ app.t(stage_strings::state(it.state)) }</span></span>
+                <span class="fault-sign">{ glyph.map_or_default(icon) }<span class="sr-only">{ app.t(stage_strings::state(it.state)) }</span></span>
                 if let Some(part) = part {
                     <button type="button" class="fault-name" onclick={select_part(app, part)}>{ name }</button>
                 } else if let Some((open, ask)) = toggle {

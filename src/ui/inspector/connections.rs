@@ -15,7 +15,7 @@ use crate::ui::widgets::prose::prose;
 /// Those of a component first, then the edges of the diagram. The arrows of the map lead to their proof.
 pub(super) fn connections(app: &App, part: &PartId) -> Html {
     let Some(scene) = app.state.scene() else { return Html::default() };
-    let known = scene.parts.iter().find(|it| it.id == *part).map(|it| connections::connections(&scene, it)).unwrap_or_default();
+    let known = scene.parts.iter().find(|it| it.id == *part).map_or_default(|it| connections::connections(&scene, it));
     let of_component = |it: &Connection<'_>| {
         let source = match it.proof {
             Some(proof) => phrase!("in your text: {proof}", "文本中可见：{proof}", proof = proof.phrase()),

@@ -32,7 +32,7 @@ pub(super) fn about(app: &App, explanation: &Explanation) -> Html {
     let sentence = explanation.inspection.purpose.as_ref().or(purpose.as_ref().map(|it| &it.sentence));
     // An article about the component itself says more than its record.
     let record = component.filter(|id| article_about(id).is_none() || article.is_none()).and_then(record);
-    let facts = record.map(facts).unwrap_or_default();
+    let facts = record.map_or_default(facts);
     let seen = Seen::new(article.iter().filter_map(|it| Some(topic(it.id)?.id.as_str())).collect());
     let without = article.map(|it| it.without).or(purpose.as_ref().and_then(|it| it.without)).filter(|_| record.is_none());
     html! {

@@ -45,7 +45,7 @@ fn ReachForm(props: &ReachProps) -> Html {
         let (app, caller, field, answer) = (app.clone(), props.caller.clone(), field.clone(), answer.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let target = field.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default();
+            let target = field.cast::<HtmlInputElement>().map_or_default(|it| it.value());
             if is_busy || target.trim().is_empty() {
                 answer.set(None);
                 return;

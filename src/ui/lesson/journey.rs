@@ -87,7 +87,7 @@ pub(crate) struct Props {
 /// The column and the stage.
 #[component]
 pub(crate) fn JourneyScreen(Props { app, subject }: &Props) -> Html {
-    let failures = app.state.whatif.as_ref().map(|whatif| whatif.failures.clone()).unwrap_or_default();
+    let failures = app.state.whatif.as_ref().map_or_default(|whatif| whatif.failures.clone());
     let client = app.services.client.clone();
     let journey = use_fetched((app.answerable_run(), *subject, failures.clone()), |(run, subject, failures)| async move {
         run?;

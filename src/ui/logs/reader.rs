@@ -61,7 +61,7 @@ pub(crate) struct Reader {
 impl Reader {
     pub(crate) fn new(cluster: &Cluster, query: &Query) -> Self {
         let own = cluster.log_texts_beside(query.anchor).find(|log| log.span.has_line(query.anchor));
-        let workload = own.map(workload_of).unwrap_or_default();
+        let workload = own.map_or_default(workload_of);
         let namespace = own.and_then(|own| namespace_of(cluster, own));
         let is_sibling = |log: &LogText, own: &LogText| {
             let is_namesake = !workload.is_empty() && workload_of(log) == workload && log.program == own.program;
@@ -95,7 +95,7 @@ impl Reader {
             (self.summary.is_ready, self.summary.total) = (true, self.rows.len());
         }
         let (first_row, end) = request.rows;
-        let named = |row: &Row| (self.logs.get(row.log).map(|(name, _)| name.clone()).unwrap_or_default(), row.clone());
+        let named = |row: &Row| (self.logs.get(row.log).map_or_default(|(name, _)| name.clone()), row.clone());
         Page { first_row, rows: self.rows.iter().take(end).skip(first_row).map(named).collect(), ..self.summary.clone() }
     }
 

@@ -20,13 +20,12 @@ const MAX_HITS: usize = 6;
 
 /// The field, the number of matching objects, and the matching reference entries.
 pub(crate) fn search(app: &App) -> Html {
-    let value =
-        |event: &Event| event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).map(|it| it.value()).unwrap_or_default();
+    let value = |event: &Event| event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).map_or_default(|it| it.value());
     let oninput = app.on_with(move |event: InputEvent| Msg::Find(value(&event)));
     let count = app.state.found().map(|found| app.p(&search_strings::found(&found.len())));
     let (objects, hits) = (app.state.best_matches(MAX_HITS), find(&app.state.find, MAX_HITS));
     let object = |(at, id): (usize, &ObjectRef)| {
-        let place = id.namespace.as_ref().map(|it| format!(" · {it}")).unwrap_or_default();
+        let place = id.namespace.as_ref().map_or_default(|it| format!(" · {it}"));
         html! {
             <li><button type="button" id={hit_id(at)} onclick={app.on(Msg::Found(id.clone()))}>
                 { reveal_for_page(&id.name) }<span class="soft">{ reveal_for_page(&format!("{}{place}", id.kind.name())) }</span>

@@ -111,7 +111,7 @@ async fn hold_texts(app: &App) {
 
 /// Loads the list of saved sessions into the state.
 async fn list(app: &App) {
-    let found = JsFuture::from(storage::saved(app.lang().tag())).await.map(|it| Array::from(&it)).unwrap_or_default();
+    let found = JsFuture::from(storage::saved(app.lang().tag())).await.map_or_default(|it| Array::from(&it));
     let saved = found.iter().map(|it| {
         let it = Array::from(&it);
         let text = |at: u32| it.get(at).as_string().unwrap_or_default();

@@ -104,7 +104,7 @@ pub fn write(state: &AppState) -> String {
             line("correct", &[source, &at.to_string(), values[0], values[1], values[2], values[3], flag(told.ignored)]);
         }
         for Dismissal { rule, subject, reason } in &state.wish.dismissals {
-            let subject = subject.clone().map(|it| part_word(&PartId::Pod(it))).unwrap_or_default();
+            let subject = subject.clone().map_or_default(|it| part_word(&PartId::Pod(it)));
             line("dismiss", &[rule, &subject, &masked(reason)]);
         }
         if let Some((version, payload)) = &state.shared_by {
@@ -144,7 +144,7 @@ pub fn write(state: &AppState) -> String {
             find: state.query().map(masked),
             table: Some(TableState { filter: masked(&state.table.filter), ..state.table.chosen() }),
             look: state.look,
-            set: Some(state.homework.set).filter(|_| state.view == View::Lesson),
+            set: (state.view == View::Lesson).then_some(state.homework.set),
             class: state.class_route(),
             failures: state.whatif.as_ref().map(|it| it.failures.clone()),
             selection: state.selected.clone(),

@@ -91,7 +91,7 @@ fn offered_name(app: &App) -> String {
             return app.p(&incident.headline).to_string();
         }
     }
-    app.state.inputs.first().map(|it| it.name.clone()).unwrap_or_default()
+    app.state.inputs.first().map_or_default(|it| it.name.clone())
 }
 
 fn save_form(app: &App, saved: &[Saved]) -> Html {

@@ -16,7 +16,7 @@ const DARK: &str = "(prefers-color-scheme: dark)";
 
 /// The first of the browser's languages that the page supports.
 pub(crate) fn preferred_lang() -> Lang {
-    let languages = web_sys::window().map(|window| window.navigator().languages()).unwrap_or_default();
+    let languages = web_sys::window().map_or_default(|window| window.navigator().languages());
     languages.iter().filter_map(|tag| tag.as_string()).find_map(|tag| Lang::from_tag(&tag)).unwrap_or_default()
 }
 

@@ -55,8 +55,7 @@ pub(crate) fn handout(app: &App) -> Html {
 
 /// The whole diagram, with the numbered steps of the open incident.
 fn picture(app: &App, scene: &Sheet) -> Html {
-    let steps =
-        app.state.analysis.as_ref().zip(app.state.incident).map(|(analysis, incident)| analysis.chain(incident)).unwrap_or_default();
+    let steps = app.state.analysis.as_ref().zip(app.state.incident).map_or_default(|(analysis, incident)| analysis.chain(incident));
     let window = scene.size;
     let camera = Camera { corner: Point::default(), scale: 1.0, window };
     html! {

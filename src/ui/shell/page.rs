@@ -37,7 +37,7 @@ pub(crate) fn page(app: &App) -> Html {
     let drill = app.state.drill.as_ref();
     let screen = match &app.state.analysis {
         _ if drill.is_some() && app.state.reference.is_some() => reference_page(app),
-        _ if drill.is_some() => drill.map(|it| drill_screen(app, it)).unwrap_or_default(),
+        _ if drill.is_some() => drill.map_or_default(|it| drill_screen(app, it)),
         // With a result, the reference takes the left column instead of the whole page.
         analysis if app.state.reference.is_some() && analysis.as_ref().is_none_or(|it| !it.brief.understood()) => reference_page(app),
         _ if app.state.inputs.is_empty() => start(app),

@@ -115,7 +115,7 @@ async fn children(folder: &FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
             }
         });
         // The entries arrive in batches, and an empty batch marks the end.
-        let portion = JsFuture::from(promise).await.map(|it| Array::from(&it)).unwrap_or_default();
+        let portion = JsFuture::from(promise).await.map_or_default(|it| Array::from(&it));
         if portion.length() == 0 {
             break;
         }

@@ -26,7 +26,7 @@ impl AppState {
             table: Some(self.table.chosen()).filter(|it| shown(*it != TableState::default())),
             find: self.query().filter(|_| shown(true)).map(str::to_owned),
             look: self.look.filter(|_| shown(true)),
-            set: Some(self.homework.set).filter(|_| view == Some(View::Lesson)),
+            set: (view == Some(View::Lesson)).then_some(self.homework.set),
             class: self.class_route().filter(|_| shown(self.view == View::Lesson || self.class.is_some() || self.is_class_paused())),
             failures: self.whatif.as_ref().filter(|_| shown(true)).map(|it| it.failures.clone()),
             selection: self.selected.clone(),

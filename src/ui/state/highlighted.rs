@@ -32,14 +32,14 @@ impl AppState {
         let of_scene = |open: usize| self.told.diagram.as_ref().and_then(|(request, _)| request.incident).unwrap_or(open);
         let numbered = if is_architecture { self.drawn_incident().map(of_scene) } else { self.incident.filter(|_| self.tracing) };
         let steps = self.analysis.as_ref().zip(numbered).map(|(analysis, incident)| analysis.chain(incident));
-        let marks = self.analysis.as_ref().map(|it| it.marks.clone()).unwrap_or_default();
+        let marks = self.analysis.as_ref().map_or_default(|it| it.marks.clone());
         Emphasis { highlighted, found, searched: self.query().is_some(), steps: steps.unwrap_or_default(), marks, failed: None }
     }
 
     /// For each step of an incident, its number in the diagram, if it has a card there. Without that diagram, all steps are numbered.
     pub(crate) fn step_numbers(&self, incident: usize) -> Vec<Option<usize>> {
         use porthole_export::picture::chain::{number, places};
-        let steps = self.analysis.as_ref().map(|analysis| analysis.chain(incident)).unwrap_or_default();
+        let steps = self.analysis.as_ref().map_or_default(|analysis| analysis.chain(incident));
         let is_drawn = self.picture().is_some() && self.emphasis().steps == steps;
         match self.scene().filter(|_| is_drawn).map(|scene| places(&scene, &steps)) {
             Some(places) => (0..steps.len()).map(|step| number(&places, step)).collect(),
@@ -57,6 +57,6 @@ impl AppState {
         let part = self.selected.as_ref().zip(self.analysis.as_ref());
         let fitted = self.told.diagram.iter().flat_map(|(_, scene)| &scene.parts);
         let drawn = part.and_then(|(id, analysis)| fitted.chain(&analysis.scene.parts).find(|it| it.id == *id));
-        drawn.map(|it| it.objects.clone()).unwrap_or_default()
+        drawn.map_or_default(|it| it.objects.clone())
     }
 }

@@ -84,7 +84,7 @@ impl AppState {
             part: self.selected.clone().filter(|part| explained != Some(part)),
             fault: self.incident_of_selected().filter(|it| self.told.fault.as_ref().is_none_or(|(of, _)| of != it)),
             course: self.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty() && self.course().is_none()),
-            lesson: Some(self.homework.question_set().seed).filter(|_| self.view == View::Lesson && self.told.questions.is_none()),
+            lesson: (self.view == View::Lesson && self.told.questions.is_none()).then_some(self.homework.question_set().seed),
             // The lesson view needs the steps to print the teaching notes.
             steps: (self.class.is_some() || self.view == View::Lesson && self.told.questions.is_some()) && self.told.steps.is_none(),
             find: self.query().filter(|it| self.told.found.as_ref().is_none_or(|(of, _)| of != it)).map(str::to_owned),

@@ -125,7 +125,7 @@ pub(crate) fn Table(props: &TableProps) -> Html {
 fn bar(app: &App, rows: &Rows) -> Html {
     let all = rows.kinds.iter().find(|(kind, _)| Some(kind) == rows.kind.as_ref()).map_or(0, |(_, count)| *count);
     // A select element has the same `value` property as an input element.
-    let value = |event: &Event| event.target().map(|it| it.unchecked_into::<HtmlInputElement>().value()).unwrap_or_default();
+    let value = |event: &Event| event.target().map_or_default(|it| it.unchecked_into::<HtmlInputElement>().value());
     let on_kind = app.on_with(move |event: Event| Msg::Table(TableMsg::Kind(Kind::parse(&value(&event)))));
     let on_filter = app.on_with(move |event: InputEvent| Msg::Table(TableMsg::Filter(value(&event))));
     html! {

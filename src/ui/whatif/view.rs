@@ -195,7 +195,7 @@ fn toggle(app: &App, chosen: &[Failure], failure: Failure, name: AttrValue) -> H
 
 /// The possible failures of the selected part.
 fn selected_part(app: &App, it: &WhatIf) -> Html {
-    let all = app.state.selected.as_ref().map(Failure::of_part).unwrap_or_default();
+    let all = app.state.selected.as_ref().map_or_default(Failure::of_part);
     let Some(first) = all.first() else { return Html::default() };
     let name: AttrValue = if first.of.is_empty() { app.t(strings::part(first.what)).into() } else { first.of.clone().into() };
     html! {

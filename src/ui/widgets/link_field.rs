@@ -70,7 +70,7 @@ pub(crate) fn link_options(app: &App, (address, opens): &Address) -> Html {
                 }
                 { place(app, share::CHAT, length <= COMFORTABLE) }
             </div>
-            if let Some(code) = Some(address).filter(|_| *opens && length <= MAX_QR_LEN).and_then(|it| qr(it)) {
+            if let Some(code) = (*opens && length <= MAX_QR_LEN).then_some(address).and_then(|it| qr(it)) {
                 <details class="share-qr">
                     <summary>{ app.t(share::QR) }</summary>
                     <svg viewBox={format!("0 0 {0} {0}", code.side)} role="img" aria-label={app.t(share::QR)} shape-rendering="crispEdges">

@@ -111,7 +111,7 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
     let open = Queries {
         part: app.state.selected.clone(),
         fault: app.state.incident_of_selected(),
-        lesson: Some(app.state.homework.question_set().seed).filter(|_| app.state.view == View::Lesson),
+        lesson: (app.state.view == View::Lesson).then_some(app.state.homework.question_set().seed),
         steps: app.state.class.is_some(),
         picture: app.state.layout_request(),
         diagram: app.state.diagram_request(),

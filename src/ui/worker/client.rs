@@ -202,7 +202,7 @@ impl Client {
         });
         let client = self.clone();
         let on_error = EventListener::new(&worker, "error", move |event| {
-            let place = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message).unwrap_or_default();
+            let place = event.dyn_ref::<ErrorEvent>().map_or_default(ErrorEvent::message);
             let pending = std::mem::take(&mut client.inner.borrow_mut().pending);
             for call in pending {
                 reject(&call, &place, &JsValue::NULL);
@@ -259,5 +259,5 @@ fn death(place: &str) -> Fault {
 }
 
 fn describe(error: &JsValue) -> String {
-    error.dyn_ref::<js_sys::Error>().map(|it| String::from(it.message())).unwrap_or_default()
+    error.dyn_ref::<js_sys::Error>().map_or_default(|it| String::from(it.message()))
 }

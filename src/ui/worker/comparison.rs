@@ -53,7 +53,7 @@ impl OtherSide {
 
     /// Adds the comparison and the hidden side's sources to the summary of the report that is shown.
     pub(crate) fn add_to_summary<'a>(&'a self, summary: &mut ReportSummary<'a>) {
-        let other = self.report.as_ref().map(|it| it.sources.as_slice()).unwrap_or_default();
+        let other = self.report.as_ref().map_or_default(|it| it.sources.as_slice());
         let shown = std::mem::take(&mut summary.sources);
         let (first, second) = if self.shown { (other, &*shown) } else { (&*shown, other) };
         let inputs = first.last().map_or(0, |it| it.input + 1);

@@ -5,7 +5,7 @@ use porthole_redact::masks::Masks;
 use porthole_teach::drill::player::Player;
 use porthole_teach::lesson::journeys::journey;
 
-use crate::ui::worker::protocol::{Request, Response, decode, encode};
+use crate::ui::worker::protocol::{Coded, Request, Response, decode, encode};
 use crate::ui::worker::state::{WorkerState, sample};
 
 /// Everything that the worker keeps between requests.
@@ -30,10 +30,10 @@ impl Handler {
     }
 
     /// Answers an encoded [`Request`]. Fails if the bytes are invalid, or if a request about an input comes without it.
-    pub fn handle(&mut self, request: &[u8], input: Option<Box<dyn Origin>>) -> postcard::Result<Answer> {
+    pub fn handle(&mut self, request: &[u8], input: Option<Box<dyn Origin>>) -> Coded<Answer> {
         let Self { state, player } = self;
         let mut attachment = None;
-        let attached = || input.ok_or(postcard::Error::DeserializeUnexpectedEnd);
+        let attached = || input.ok_or("the request came without its input");
         let response = match decode::<Request>(request)? {
             Request::Reset => {
                 state.clear();

@@ -6,7 +6,7 @@ use porthole_layout::request::{LayoutRequest, Picture};
 use porthole_layout::scene::Scene;
 use porthole_session::report::Report;
 
-use crate::ui::worker::protocol::{Response, encode};
+use crate::ui::worker::protocol::{Coded, Response, encode};
 
 /// Must be replaced whenever the report changes.
 #[derive(Default)]
@@ -30,7 +30,7 @@ impl Pictures {
     }
 
     /// The encoded [`Response::Scene`].
-    pub(crate) fn scene_response(&mut self, report: &Report, request: &LayoutRequest) -> postcard::Result<Vec<u8>> {
+    pub(crate) fn scene_response(&mut self, report: &Report, request: &LayoutRequest) -> Coded<Vec<u8>> {
         if let Some((_, bytes)) = self.encoded.iter().find(|(cached, _)| cached == request) {
             return Ok(bytes.clone());
         }

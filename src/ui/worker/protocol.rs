@@ -171,13 +171,15 @@ enum LangDef {
     Zh,
 }
 
+/// The result of encoding, decoding or answering a message. Only a fault in Porthole gives an error.
+pub type Coded<T> = Result<T, Box<dyn std::error::Error>>;
+
 /// Encodes a message.
-pub fn encode<T: Serialize>(message: &T) -> postcard::Result<Vec<u8>> {
-    postcard::to_allocvec(message)
+pub fn encode<T: Serialize>(message: &T) -> Coded<Vec<u8>> {
+    Ok(postcard::to_vec(message)?)
 }
 
 /// Decodes a message. Trailing bytes are an error.
-pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> postcard::Result<T> {
-    let (message, rest) = postcard::take_from_bytes(bytes)?;
-    if rest.is_empty() { Ok(message) } else { Err(postcard::Error::DeserializeBadEncoding) }
+pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Coded<T> {
+    Ok(postcard::from_bytes_exact(bytes)?)
 }

@@ -178,7 +178,7 @@ impl WorkerState {
     }
 
     /// [`Self::scene`] as an encoded response. The last one of each view is cached.
-    pub(super) fn scene_response(&mut self, request: &LayoutRequest) -> postcard::Result<Vec<u8>> {
+    pub(super) fn scene_response(&mut self, request: &LayoutRequest) -> protocol::Coded<Vec<u8>> {
         match &self.report {
             Some(report) => self.pictures.get_mut().scene_response(report, request),
             None => protocol::encode(&protocol::Response::NoReport),
@@ -250,7 +250,7 @@ impl WorkerState {
 
     /// The number of occurrences of each mask in the inputs.
     pub fn mask_counts(&self) -> Vec<usize> {
-        self.masked().map(|it| it.counts.clone()).unwrap_or_default()
+        self.masked().map_or_default(|it| it.counts.clone())
     }
 
     /// The masked copy of the inputs that are shown; `None` if there are no masks or no report.

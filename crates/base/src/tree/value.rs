@@ -67,7 +67,7 @@ impl<'t> Value<'t> {
             // Most keys differ in length, and those that match usually have the same case.
             let matches = |have: &str| have == key || have.eq_ignore_ascii_case(key);
             if node.key.may_have_len(key.len()) && matches(self.slice(node.key)) {
-                return Some(Self { node: next, ..self }).filter(|_| node.sort != Sort::Null);
+                return (node.sort != Sort::Null).then_some(Self { node: next, ..self });
             }
             next = node.after as usize;
         }

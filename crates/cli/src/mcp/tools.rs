@@ -198,7 +198,7 @@ impl<'a> Tools<'a> {
                 lines.extend(file.map(|it| Quotation {
                     place: printable(&format!("{}:{number}", it.name), MAX_LINE_CHARS),
                     text: printable(text.trim(), MAX_LINE_CHARS),
-                    note: object_of_line(&report.cluster, source, number).map(full_name).unwrap_or_default(),
+                    note: object_of_line(&report.cluster, source, number).map_or_default(full_name),
                 }));
             }
         });

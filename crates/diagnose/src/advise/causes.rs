@@ -58,7 +58,7 @@ pub(super) fn fit(input: &Input<'_>, candidate: &mut Candidate) {
 pub(crate) fn alternatives(input: &Input<'_>, root: &Candidate, ruled_out: &[&str]) -> Vec<Wording> {
     let value = |slot: &str| value_of(input, root, slot);
     let case = Case::new(input, root, &value);
-    let causes = of_rule(root.id).filter(|_| !root.is_settled).map(|list| case.remaining(list)).unwrap_or_default();
+    let causes = of_rule(root.id).filter(|_| !root.is_settled).map_or_default(|list| case.remaining(list));
     let open = causes.into_iter().filter(|cause| !ruled_out.contains(&cause.id.as_str()));
     open.map(|cause| case.alternative(cause, case.check(cause))).chain(root.other_causes.iter().cloned()).collect()
 }

@@ -23,6 +23,6 @@ fn is_only_cause(input: &Input<'_>, root: &Candidate) -> bool {
     if !root.is_specific_cause() || root.has_open_causes || root.has_guess_in_title() || offers_guess(root) {
         return false;
     }
-    let ruled_out = root.rule.map(|rule| (rule.story)(input, root).ruled_out).unwrap_or_default();
+    let ruled_out = root.rule.map_or_default(|rule| (rule.story)(input, root).ruled_out);
     alternatives(input, root, &ruled_out).is_empty()
 }

@@ -39,7 +39,7 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
     };
     let wording = |name: &str| {
         let of_subject = || match name {
-            "name" => Some(Wording::name(&subject.name)).filter(|_| subject.kind != Kind::Cluster),
+            "name" => (subject.kind != Kind::Cluster).then_some(Wording::name(&subject.name)),
             "namespace" => subject.namespace.clone().map(Wording::Value),
             _ => None,
         };

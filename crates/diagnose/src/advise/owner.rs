@@ -54,7 +54,7 @@ impl<'a> Owner<'a> {
             Self::GitOps(tool) => say!(revert_source, object, tool),
             // Helm numbers its revisions independently of the Deployment.
             Self::Helm { ref release, ref namespace } => {
-                let of = namespace.as_deref().map(|namespace| command!(" -n {namespace}", namespace)).unwrap_or_default();
+                let of = namespace.as_deref().map_or_default(|namespace| command!(" -n {namespace}", namespace));
                 let history = command!("helm history {release}{of}", release, of);
                 say!(revert_release, object, history, rollback = command!("helm rollback {release} REVISION{of}", release, of))
             }

@@ -119,7 +119,7 @@ impl Case<'_> {
     /// A node, or the node of a pod.
     fn node_of(&self, id: &ObjectRef) -> Option<&Node> {
         let of_pod = self.cluster.pods.get(id).and_then(|pod| pod.node.as_ref()).map(|it| &it.value);
-        self.cluster.nodes.get(of_pod.or(Some(&id.name).filter(|_| id.kind == Kind::Node))?)
+        self.cluster.nodes.get(of_pod.or((id.kind == Kind::Node).then_some(&id.name))?)
     }
 
     fn is_on(&self, distribution: &str) -> bool {

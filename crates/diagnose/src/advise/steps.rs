@@ -112,7 +112,7 @@ impl Advice<'_> {
     fn node(&self) -> String {
         let of_pod = || Some(self.cluster.pods.get(self.subject)?.node.as_ref()?.value.clone());
         let of_prompt = || self.message.origin?.host.clone();
-        let own = Some(self.subject.name.clone()).filter(|_| self.subject.kind == Kind::Node);
+        let own = (self.subject.kind == Kind::Node).then_some(self.subject.name.clone());
         // The kubelet appends the name of its node to that of a static pod.
         let of_name = || {
             STATIC_PODS

@@ -36,7 +36,7 @@ pub(super) fn chain(cluster: &Cluster, message: &Message<'_>) -> Option<Chain> {
             if let Some(known) = find(&[name, ": ", value].concat(), Circumstances::default()) {
                 return Some(Chain::of(known));
             }
-            (Some(id).filter(|_| statement.is_loud())?, vec![quote(&said)])
+            (statement.is_loud().then_some(id)?, vec![quote(&said)])
         }
         None if statement.carrier == Carrier::Log && statement.level == Level::Fatal => ("program-gives-up", vec![quote(statement.text)]),
         None if matches!(message.record, Record::Log(_)) && message.standing != Standing::Recurring && !works_despite(cluster, message) => {

@@ -43,7 +43,7 @@ impl Command {
 
     /// The program and its verb, to name a command that must not be shown whole: `kubectl describe …`.
     pub(crate) fn outline(&self) -> String {
-        let words = self.first().map(|call| call.words.as_slice()).unwrap_or_default();
+        let words = self.first().map_or_default(|call| call.words.as_slice());
         let is_literal = |word: &&Word| word.spelling.bytes().all(|it| it.is_ascii_alphanumeric());
         words.iter().take(2).take_while(is_literal).map(|word| word.spelling.as_str()).chain(["…"]).collect::<Vec<_>>().join(" ")
     }

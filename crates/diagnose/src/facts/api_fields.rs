@@ -81,7 +81,7 @@ impl Type {
 
     /// The fields of an object; empty for other shapes.
     pub(crate) fn fields(self) -> &'static [(&'static str, Self)] {
-        TABLE.fields.get(self.0).map(Vec::as_slice).unwrap_or_default()
+        TABLE.fields.get(self.0).map_or_default(Vec::as_slice)
     }
 
     pub(crate) fn field(self, name: &str) -> Option<Self> {

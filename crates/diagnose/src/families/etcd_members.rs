@@ -37,7 +37,7 @@ pub(crate) fn members(cluster: &Cluster) -> Option<Proof<Wording>> {
             Presence::Absent { .. } | Presence::NotShown => {}
         }
         if let Some(node) = silent {
-            let status = node.status.as_ref().map(|status| status.span).unwrap_or_default();
+            let status = node.status.as_ref().map_or_default(|status| status.span);
             down = Some(status);
             add(status, say!(member_node_not));
         }

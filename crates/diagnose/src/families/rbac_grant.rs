@@ -74,7 +74,7 @@ impl<'a> Right<'a> {
     pub(crate) fn resource(&self) -> String {
         let (plural, sub) = self.resource.split_once('/').unzip();
         let group = if self.group.is_empty() { String::new() } else { format!(".{}", self.group) };
-        format!("{}{group}{}", plural.unwrap_or(self.resource), sub.map(|it| format!("/{it}")).unwrap_or_default())
+        format!("{}{group}{}", plural.unwrap_or(self.resource), sub.map_or_default(|it| format!("/{it}")))
     }
 
     /// Whether it grants much more than it seems: reading `nodes/proxy` allows commands in every pod of a node.
@@ -106,7 +106,7 @@ impl<'a> Right<'a> {
         let owner = if let UserKind::Account(_, name) = self.user_kind() { format!("{name}-") } else { String::new() };
         // The name of a role cannot contain a slash.
         let role = format!("{owner}{}-{}", self.verb, self.resource.replace('/', "-"));
-        let only = self.name.map(|name| command!(" --resource-name={name}", name)).unwrap_or_default();
+        let only = self.name.map_or_default(|name| command!(" --resource-name={name}", name));
         // A program that lists objects goes on to watch them.
         let is_informer = matches!((self.verb, self.user_kind()), ("list" | "watch", UserKind::Account(..)));
         let (verb, resource) = (if is_informer { command!("list,watch") } else { command!("{verb}", verb = self.verb) }, self.resource());

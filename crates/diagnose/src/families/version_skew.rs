@@ -11,7 +11,7 @@ use crate::texts::families_version_skew as texts;
 pub(crate) fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {
     let version = cluster.version.as_ref()?;
     let own = cluster.nodes.values().all(|node| node.version.as_ref().is_none_or(|it| it.span != version.span));
-    Some((version, minor(&version.value)?)).filter(|_| own)
+    own.then_some((version, minor(&version.value)?))
 }
 
 /// The nodes whose kubelet's minor version satisfies `is_so`, and a proof that starts with the first of them.

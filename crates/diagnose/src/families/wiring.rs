@@ -65,7 +65,7 @@ pub(crate) fn mentions_port(field: &Node, port: &str) -> bool {
 
 /// Whether a container takes settings from a ConfigMap or Secret. Their values are masked, and may set its port.
 pub(crate) fn has_hidden_settings(workload: &Spec, container: &Node) -> bool {
-    let volumes = workload.pod_spec().map(|pod| pod.select("volumes.*")).unwrap_or_default();
+    let volumes = workload.pod_spec().map_or_default(|pod| pod.select("volumes.*"));
     let is_mounted = |name: Option<&str>| container.select("volumeMounts.*.name").iter().any(|it| it.text() == name);
     let variables = container.select("env.*");
     container.get("envFrom").is_some()

@@ -69,7 +69,7 @@ impl<'a> Needs<'a> {
         let ports = service.root.select("spec.ports.*");
         if let Some(at @ 1..) = ports.iter().position(|port| port.children().iter().any(is_quoted)) {
             // A further port is often spare, so a user must name it.
-            let names = ports.get(at).map(|port| port.select("name|port")).unwrap_or_default();
+            let names = ports.get(at).map_or_default(|port| port.select("name|port"));
             return users.filter_map(|reference| reference.port.as_ref()).any(|port| names.iter().any(|name| name.text() == port.text()));
         }
         service.is_exposed() || users.next().is_some() || self.is_meant_for_workload(service)

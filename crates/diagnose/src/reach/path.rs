@@ -105,7 +105,7 @@ impl<'a> Path<'a> {
             cluster.graph.named("Service", wanted.as_ref().map_or(host.split('.').next().unwrap_or(host), |it| &it.name)).first();
         if wanted.is_none() && (namesake.is_none() || host.split('.').count() > 2) {
             self.assume(phrase!("{host} is outside the cluster and is responding.", "{host} 在集群之外，并且可以正常响应。", host = host));
-            self.leave_cluster(host, Some(host).filter(|_| self.target.is_ip));
+            self.leave_cluster(host, self.target.is_ip.then_some(host));
             return;
         }
         let list = wanted.and_then(|it| cluster.scope.covering(&Kind::Service, it.namespace.as_deref()));
@@ -137,7 +137,7 @@ impl<'a> Path<'a> {
 
     fn directly(&mut self, id: &'a ObjectRef) -> Result<(), Phrase> {
         let callee = End::new(self.cluster, id);
-        let declared = callee.spec.map(Spec::container_ports).unwrap_or_default();
+        let declared = callee.spec.map_or_default(Spec::container_ports);
         let port = match declared.as_slice() {
             [only] if self.target.port.is_none() => callee.port(only.number.text().unwrap_or_default(), only.protocol),
             [_, _, ..] if self.target.port.is_none() => return Err(choose_port(id, declared.iter().filter_map(|it| it.number.text()))),
@@ -289,7 +289,7 @@ impl<'a> Path<'a> {
     /// A container may listen on a port that it does not declare, but a name must be declared.
     fn pod_port(&mut self, callee: &End<'a>, port: Port<'_>) {
         let who = name(callee);
-        let declared = callee.spec.map(Spec::container_ports).unwrap_or_default();
+        let declared = callee.spec.map_or_default(Spec::container_ports);
         let same = declared.iter().find(|it| port.number.is_some() && it.number.int() == port.number && it.protocol == port.protocol);
         let line = same.or(declared.first()).map(|it| it.number.span).or(callee.spec.map(|it| it.span));
         let (outcome, what) = if same.is_some() {

@@ -64,7 +64,7 @@ pub(crate) fn allows_instead(block: &Block<'_>) -> Phrase {
 
 /// `8000-8100/TCP`.
 fn printed_port(item: &Node) -> String {
-    let last = item.text_at("endPort").map(|it| format!("-{it}")).unwrap_or_default();
+    let last = item.text_at("endPort").map_or_default(|it| format!("-{it}"));
     truncate(&format!("{}{last}/{}", item.text_at("port").unwrap_or("*"), item.text_at("protocol").unwrap_or("TCP")), 80)
 }
 

@@ -72,7 +72,7 @@ pub(super) fn infer(cluster: &Cluster, statement: &Statement<'_>, record: Record
             (None, Some(_)) => Some(Speaker::Controller),
         },
         // A container that exits with an error can leave a message of its own.
-        (Carrier::Status, _) if kind == Some(&Kind::Pod) => Some(Speaker::Node).filter(|_| statement.reason != Some("Error")),
+        (Carrier::Status, _) if kind == Some(&Kind::Pod) => (statement.reason != Some("Error")).then_some(Speaker::Node),
         (Carrier::Status, _) => Some(if kind == Some(&Kind::Node) { Speaker::Node } else { Speaker::Controller }),
         (Carrier::Log, Record::Log(fact)) => of_log(cluster, fact, origin),
         // kubectl prints its own errors in place of the log or the output that it was asked for.

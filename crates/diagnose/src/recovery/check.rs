@@ -148,7 +148,7 @@ fn quoted_neighbours<'a>(cluster: &'a Cluster, root: &Finding, id: &ObjectRef) -
 
 fn read_log(cluster: &Cluster, pod: &ObjectRef) -> Suggestion {
     let workload = whole_of(cluster, pod);
-    let selector = cluster.graph.spec(&workload).and_then(|spec| spec.root.at("spec.selector")).map(Selector::new).unwrap_or_default();
+    let selector = cluster.graph.spec(&workload).and_then(|spec| spec.root.at("spec.selector")).map_or_default(Selector::new);
     let labels: Vec<String> = selector.pairs.iter().filter_map(|pair| Some(format!("{}={}", pair.key, pair.text()?))).collect();
     let target = match workload.kind {
         _ if !labels.is_empty() => command!("-l {labels}", labels = labels.join(",")),

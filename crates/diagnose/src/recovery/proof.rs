@@ -191,7 +191,7 @@ impl<'a> NewerOutputs<'a> {
             Ok(pods) => pods,
             Err(outcome) => return outcome,
         };
-        let (name, line) = (WorkloadId::of(id).name(), pods.first().map(|pod| pod_line(pod)).unwrap_or_default());
+        let (name, line) = (WorkloadId::of(id).name(), pods.first().map_or_default(|pod| pod_line(pod)));
         match pods.iter().filter(|pod| !pod.has_finished()).count() {
             0 => TestResult::Works(line, say!(completed, name)),
             n => TestResult::Works(line, say!(ready, name, n)),

@@ -70,7 +70,7 @@ fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut 
         && !is_troubled
         && (has_remark || Verdict::from_diagnosis(diagnosis) == Verdict::Healthy)
     {
-        note.title = say!(resolved, what = note.past_incident().map(|past| past.headline.clone()).unwrap_or_default()).phrase();
+        note.title = say!(resolved, what = note.past_incident().map_or_default(|past| past.headline.clone())).phrase();
     } else {
         return;
     }
@@ -137,7 +137,7 @@ fn reopen(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>,
     }
     let Some(root) = findings.first_mut().filter(|root| !is_dismissed(diagnosis, root, dismissals)) else { return };
     let mut incident = earlier.incident.clone();
-    let mut remark = reviewed.missing().first().map(Worded::wording).unwrap_or_default();
+    let mut remark = reviewed.missing().first().map_or_default(Worded::wording);
     if let Some(line) = reviewed.restart {
         let was_printed_again = root.evidence.iter().any(|quoted| quoted.span > line);
         remark = if was_printed_again { say!(only_restarted) } else { say!(only_restarted).then(&remark) };

@@ -225,7 +225,7 @@ fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
     ];
     Some(Trouble {
         predicate: predicate.phrase(),
-        reason: root.reading.as_ref().map(|reading| reading.chain.cause().entry.id.to_owned()).unwrap_or_default(),
+        reason: root.reading.as_ref().map_or_default(|reading| reading.chain.cause().entry.id.to_owned()),
         circumstances: circumstances.iter().flatten().map(Wording::phrase).collect(),
     })
 }

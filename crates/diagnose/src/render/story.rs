@@ -23,7 +23,7 @@ pub(super) struct RenderedStory {
 }
 
 pub(super) fn story(input: &Input<'_>, root: &Candidate) -> RenderedStory {
-    let story = root.rule.map(|rule| (rule.story)(input, root)).unwrap_or_default();
+    let story = root.rule.map_or_default(|rule| (rule.story)(input, root));
     let lists = [story.hit, story.still_works, story.at_risk, alternatives(input, root, &story.ruled_out)];
     let [hit, still_works, at_risk, alternatives] = lists.map(|list| list.iter().map(Wording::phrase).collect());
     RenderedStory { hit, still_works, at_risk, alternatives, settle: story.settle }

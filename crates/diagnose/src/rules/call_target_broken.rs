@@ -60,7 +60,7 @@ fn failed_lookup<'a>(cluster: &Cluster, reference: &Reference, failed: &[&'a Log
 /// Whether the address is a setting of an init container that is still running. Such a container usually waits for it.
 fn is_awaited(cluster: &Cluster, caller: &Spec, reference: &Reference) -> bool {
     let running = cluster.graph.pods_of(cluster, caller).find_map(running_init_container);
-    let declared = caller.pod_spec().map(|pod| pod.select("initContainers.*")).unwrap_or_default();
+    let declared = caller.pod_spec().map_or_default(|pod| pod.select("initContainers.*"));
     let container = declared.into_iter().find(|it| running.is_some_and(|running| it.text_at("name") == Some(&running.name)));
     container
         .is_some_and(|it| it.select("env.*.value").into_iter().chain(it.select("command|args.*")).any(|it| it.span == reference.field.span))

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule =
 const WHOLE: [&str; 8] = ["flannel", "weave-net", "calico", "canal", "cilium", "antrea", "kube-router", "kube-ovn"];
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
-    let product = |pod: &Pod| pod.component.as_ref().map(|it| it.product.clone()).unwrap_or_default();
+    let product = |pod: &Pod| pod.component.as_ref().map_or_default(|it| it.product.clone());
     let agents = || pods_of(input, Role::Cni).filter(|pod| WHOLE.contains(&product(pod).as_str()));
     let Some(first) = agents().next() else { return Vec::new() };
     let Some(second) = agents().find(|pod| product(pod) != product(first)) else { return Vec::new() };

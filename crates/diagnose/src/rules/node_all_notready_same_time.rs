@@ -30,12 +30,12 @@ fn story(_: &Input<'_>, _: &Candidate) -> Story {
 }
 
 fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Candidate> {
-    let span = |node: &Node| node_trouble(cluster, node).map(|(_, span)| span).unwrap_or_default();
+    let span = |node: &Node| node_trouble(cluster, node).map_or_default(|(_, span)| span);
     let (first, rest) = nodes.split_first()?;
     let evidence = rest.iter().fold(Proof::new(span(first), say!(note_unknown, name = first.id.name)), |proof, node| {
         proof.and(span(node), say!(note_same_time, name = node.id.name))
     });
-    let at = first.conditions.get("Ready").and_then(|it| it.value.since).map(porthole_base::time::Stamp::utc).unwrap_or_default();
+    let at = first.conditions.get("Ready").and_then(|it| it.value.since).map_or_default(porthole_base::time::Stamp::utc);
     Some(
         Candidate::critical(say!(title, n = nodes.len(), all = cluster.nodes.len()))
             .likely()

@@ -64,7 +64,7 @@ fn is_whole_cluster(cluster: &Cluster, nodes: &[&Node]) -> bool {
 fn finding(nodes: &[&Node], waiting: &[&Pod]) -> Option<Candidate> {
     let (first, rest) = nodes.split_first()?;
     let name = first.id.name.as_str();
-    let span = |node: &Node| node.status.as_ref().map(|it| it.span).unwrap_or_default();
+    let span = |node: &Node| node.status.as_ref().map_or_default(|it| it.span);
     let mut evidence = Proof::new(span(first), say!(note_schedulingdisabled));
     for node in rest {
         evidence = evidence.and(span(node), say!(note_also_cordoned));

@@ -63,7 +63,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>, recent: bool) -> Candidate {
     if let Some(eviction) = &eviction {
         evidence = evidence.and(eviction.span, say!(note_kubelet_message));
     }
-    let message = eviction.map(|it| it.value).unwrap_or_default();
+    let message = eviction.map_or_default(|it| it.value);
     let (why, fix) = if states("ephemeral-limit-exceeded", &message) || states("emptydir-limit-exceeded", &message) {
         (say!(why_pod_exceeded, message = shorten_message(&message)), say!(fix_raise_limit))
     } else if pressures(&message).next().is_some() {

@@ -66,7 +66,7 @@ fn bindings(cluster: &Cluster) -> Option<Bindings<'_>> {
 
 /// Each binding of an account with its role; `None` if the text does not show all that they grant.
 fn grants<'a>(cluster: &'a Cluster, bindings: &Bindings<'a>, account: &str, namespace: Option<&str>) -> Option<Vec<(&'a Spec, &'a Spec)>> {
-    let (own, shared) = (bindings.get(account)?, bindings.get(GROUPS).map(Vec::as_slice).unwrap_or_default());
+    let (own, shared) = (bindings.get(account)?, bindings.get(GROUPS).map_or_default(Vec::as_slice));
     if own.len() + shared.len() > MAX_BINDINGS || !own.iter().any(|it| may_be_same_namespace(it.1, namespace)) {
         return None;
     }

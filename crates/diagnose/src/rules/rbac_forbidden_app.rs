@@ -52,18 +52,14 @@ fn finding(cluster: &Cluster, right: &Right<'_>, facts: &[&LogFact]) -> Option<C
                 Some(grant) => say!(fix, grant),
                 None => no_master_key(),
             })
-            .grants_to(Some(account).filter(|_| !right.is_master_key()))
+            .grants_to((!right.is_master_key()).then_some(account))
             .run(
                 command!("kubectl auth can-i {verb} {plural}{sub}{scope} --as={user}", verb, plural, sub, scope, user = right.user)
                     .suggest(say!(shows_request_allowed)),
             )
             .run(
-                command!(
-                    "kubectl auth can-i --list{of} --as={user}",
-                    of = within.map(|_| scope.clone()).unwrap_or_default(),
-                    user = right.user
-                )
-                .suggest(say!(shows_all_permissions)),
+                command!("kubectl auth can-i --list{of} --as={user}", of = within.map_or_default(|_| scope.clone()), user = right.user)
+                    .suggest(say!(shows_all_permissions)),
             )
             .proof(evidence),
     )

@@ -27,7 +27,7 @@ fn affected(node: &Node) -> bool {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let nodes: Vec<&Node> = input.nodes.values().filter(|node| affected(node)).collect();
     let Some(first) = nodes.first() else { return Vec::new() };
-    let span = |node: &Node| node.runtime.as_ref().map(|it| it.span).unwrap_or_default();
+    let span = |node: &Node| node.runtime.as_ref().map_or_default(|it| it.span);
     let evidence =
         nodes.iter().skip(1).fold(Proof::new(span(first), say!(note_version_runtime)), |proof, node| proof.and(span(node), Wording::Empty));
     vec![

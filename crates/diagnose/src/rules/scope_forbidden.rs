@@ -66,7 +66,7 @@ fn limited_account(cluster: &Cluster, user: &str, refused: &[(Right<'_>, &Kubect
 
 fn finding(right: &Right<'_>, evidence: Proof<Wording>) -> Candidate {
     let Right { user, verb, namespace, .. } = *right;
-    let place = namespace.map(|it| command!(" -n {it}", it)).unwrap_or_default();
+    let place = namespace.map_or_default(|it| command!(" -n {it}", it));
     let mut next = vec![command!("kubectl auth can-i --list{place}", place).suggest(say!(shows_user_permissions))];
     next.extend(right.command().map(|grant| grant.suggest(say!(shows_grants_only))));
     let (why, fix) = match right.user_kind() {

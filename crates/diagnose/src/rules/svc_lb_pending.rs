@@ -89,7 +89,7 @@ fn finding(input: &Input<'_>, service: &Other) -> Option<Candidate> {
     let (confidence, why, fix) = if let Some(event) = event {
         (Confidence::Certain, say!(load_balancer_could, message = event.message), say!(fix_fix_error))
     } else if !giver && input.distribution.as_ref().is_some_and(|it| it.value == "minikube") {
-        let of = service.id.namespace.as_ref().map(|it| format!(" -n {it}")).unwrap_or_default();
+        let of = service.id.namespace.as_ref().map_or_default(|it| format!(" -n {it}"));
         (
             Confidence::Likely,
             say!(why_minikube_loadbalancer),

@@ -79,6 +79,6 @@ fn group(members: &[(usize, &Finding, &Trouble)]) -> Option<Group> {
             fail = first.predicate,
             names = names
         ),
-        shared: shared.map(|shared| phrase!("They share {shared}.", "共同点：{shared}。", shared = shared)).unwrap_or_default(),
+        shared: shared.map_or_default(|shared| phrase!("They share {shared}.", "共同点：{shared}。", shared = shared)),
     })
 }

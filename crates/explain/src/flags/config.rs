@@ -11,7 +11,7 @@ use crate::flags::{find, in_file, noted, risks_first};
 
 /// Explains the known fields that the cluster's `ConfigMaps` set for a component; risks first.
 pub(crate) fn explain_config(component: &str, cluster: &Cluster) -> Vec<FlagNote> {
-    cluster.others.values().find(|it| configured_component(it) == Some(component)).map(explain_map).unwrap_or_default()
+    cluster.others.values().find(|it| configured_component(it) == Some(component)).map_or_default(explain_map)
 }
 
 /// The component whose configuration an object holds. Before Kubernetes 1.24 the name `kubelet-config` ended in the release.

@@ -71,7 +71,7 @@ pub fn missing(text: &str) -> Option<(Kind, &str, Option<&str>)> {
 pub(crate) fn groups(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, failed: Option<(Stage, &str)>) -> Vec<Group> {
     let (stage, message) = failed.map_or((None, ""), |(stage, message)| (Some(stage), message));
     let gone = missing(message);
-    let mut parts = pod.map(named).unwrap_or_default();
+    let mut parts = pod.map_or_default(named);
     let is_gone = |it: &(Kind, String, When)| gone.as_ref().is_some_and(|(kind, name, _)| it.0 == *kind && it.1 == *name);
     // Everything that is needed before the missing object must have existed.
     let at = parts.iter().find(|it| is_gone(it)).map(|it| it.2).or(stage.map(|it| (it, false)));
@@ -118,7 +118,7 @@ pub(crate) fn groups(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, faile
     let group = |title, items| Group { title, form: Form::Cards, items };
     let groups = [
         group(phrase!("Needs to start", "启动所需"), items),
-        group(phrase!("Needed by", "被谁依赖"), pod.map(|pod| needed_by(cluster, pod)).unwrap_or_default()),
+        group(phrase!("Needed by", "被谁依赖"), pod.map_or_default(|pod| needed_by(cluster, pod))),
     ];
     groups.into_iter().filter(|it| !it.items.is_empty()).collect()
 }

@@ -210,7 +210,7 @@ pub(crate) fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Ve
     for (stage, name, what, state) in states {
         let mut item = Item::new(state, name.phrase());
         item.why = what.phrase();
-        item.notes = pod.filter(|_| state != State::NotShown).map(|pod| notes(pod, stage, state)).unwrap_or_default();
+        item.notes = pod.filter(|_| state != State::NotShown).map_or_default(|pod| notes(pod, stage, state));
         if state == if fails { State::Failed } else { State::Look } {
             let errors = || statements.iter().filter(|it| stage_of(it) == Some((stage, true)));
             // Prefer the error that the diagnosis quotes: the newest may only report the back-off.

@@ -67,7 +67,7 @@ pub(crate) fn node_link(node: &Node) -> Value {
 }
 
 fn pod_link(cluster: &Cluster, pod: &Pod) -> Value {
-    let ready = pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)).unwrap_or_default();
+    let ready = pod.ready.as_ref().map_or_default(|it| format!("{}/{}", it.value.ready, it.value.total));
     let lost = if on_lost_node(cluster, pod) { phrase!("node not ready", "节点未就绪") } else { Phrase::default() };
     let note = sentences::join_with_dots([Phrase::untranslated(ready), Phrase::untranslated(pod_status(pod)), lost]);
     link(&pod.id).with_note(note).with_tone(pod_tone(cluster, pod))

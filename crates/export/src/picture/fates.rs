@@ -208,7 +208,7 @@ mod tests {
         canvas.add(None, Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 }, Shape::Card, &Card { objects, ..Card::new(id, Vec::new()) });
         let scene = canvas.finish();
         let part = scene.parts.first().unwrap();
-        (fates.is_off(part), fates.mark_of(part).map(|it| it.words.en).unwrap_or_default())
+        (fates.is_off(part), fates.mark_of(part).map_or_default(|it| it.words.en))
     }
 
     #[test]

@@ -71,7 +71,7 @@ impl Poster {
         let subject = subject(&scene, name, lang).filter(|_| open.is_none() && diagnosis.leading_past_incident().is_none());
         context.extend(subject.is_some().then(|| verdict.get(lang)));
         let mut texts = vec![context.join(" · "), subject.as_ref().unwrap_or(verdict).get(lang).to_owned()];
-        let mut steps = open.map(|(at, _)| steps(diagnosis, at)).unwrap_or_default();
+        let mut steps = open.map_or_default(|(at, _)| steps(diagnosis, at));
         steps.truncate(MAX_STEPS);
         if let Some((at, incident)) = open {
             let findings = std::iter::once(incident.root).chain(effect_groups(diagnosis, at).filter_map(|it| Some(it.first()?.finding)));

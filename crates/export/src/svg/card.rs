@@ -16,7 +16,7 @@ pub(crate) fn card(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
     let details: Vec<&Caption> = part.captions.iter().skip(1).filter(|it| **it != Caption::PlacedByCounting).collect();
     let low = r.h <= ONE_LINE_CARD + 0.5;
-    let title = part.captions.first().map(|it| truncate(&caption_text(it, lang), SHOWN_CHARS)).unwrap_or_default();
+    let title = part.captions.first().map_or_default(|it| truncate(&caption_text(it, lang), SHOWN_CHARS));
     let middle = r.y + r.h / 2.0;
     // Squares go below the text.
     let centred = part.cells.is_none() && (low || details.is_empty());

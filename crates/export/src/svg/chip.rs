@@ -46,7 +46,7 @@ pub(super) fn chip(part: &Part, lang: Lang) -> Svg {
     } else {
         let x = r.x + INDENT + ems(&title) * size + 8.0;
         let beside = |words| if is_note { text("dg-detail", x, y + 4.5, words) } else { text_to("dg-detail", right - 2.0, y + 4.5, words) };
-        fitting(&details, right - x).map(beside).unwrap_or_default()
+        fitting(&details, right - x).map_or_default(beside)
     };
     svg![
         rect("dg-box", r, 8.0),

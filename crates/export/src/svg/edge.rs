@@ -97,7 +97,7 @@ fn middle(points: &[Point]) -> Point {
 fn longest_middle(points: &[Point]) -> Point {
     let length = |(a, b): &(&Point, &Point)| (a.x - b.x).abs() + (a.y - b.y).abs();
     let longest = points.iter().zip(points.iter().skip(1)).max_by(|a, b| length(a).total_cmp(&length(b)));
-    longest.map(|(a, b)| Point { x: f32::midpoint(a.x, b.x), y: f32::midpoint(a.y, b.y) }).unwrap_or_default()
+    longest.map_or_default(|(a, b)| Point { x: f32::midpoint(a.x, b.x), y: f32::midpoint(a.y, b.y) })
 }
 
 fn cross(at: Point) -> Svg {

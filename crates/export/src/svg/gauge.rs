@@ -48,7 +48,7 @@ pub(crate) fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: L
         .filter_map(|it| Some((*it.points.last()?, member(it.health, counts))))
         .collect();
     members.order_by(|a, b| a.0.x.total_cmp(&b.0.x));
-    let (alive, mut needed) = part.captions.first().map(captions::quorum).unwrap_or_default();
+    let (alive, mut needed) = part.captions.first().map_or_default(captions::quorum);
     if let Some(porthole_layout::scene::Caption::Words(loss)) = part.captions.get(1) {
         needed = porthole_base::phrase!("{needed}: {loss}", "{needed}：{loss}", needed = needed, loss = loss);
     }

@@ -13,7 +13,7 @@ use crate::svg::tree::{Svg, svg};
 /// Paints the kubectl client.
 pub(crate) fn client(part: &Part, lang: Lang) -> Svg {
     let r = part.rect;
-    let name = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
+    let name = part.captions.first().map_or_default(|it| caption_text(it, lang));
     let middle = r.y + r.h / 2.0;
     svg![
         rect("dg-client", r, 11.0),
@@ -39,7 +39,7 @@ pub(crate) fn endpoint(part: &Part, lang: Lang) -> Svg {
         Svg::group(path("dg-sign-line", sign))
             .with("class", "dg-sign")
             .with("transform", format!("translate({} {})", n(r.x + 24.0), n(middle + 2.0))),
-        text("dg-detail", r.x + 46.0, kind_y, fit(&kind.map(|it| caption_text(it, lang)).unwrap_or_default(), r.w - 52.0, SMALL)),
+        text("dg-detail", r.x + 46.0, kind_y, fit(&kind.map_or_default(|it| caption_text(it, lang)), r.w - 52.0, SMALL)),
         address.map(|address| text("dg-address", r.x + 46.0, r.y + 36.0, fit_name(&address, r.w - 52.0, BOLD)))
     ]
 }

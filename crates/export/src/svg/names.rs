@@ -9,7 +9,7 @@ use crate::svg::chip::fit_name;
 
 /// The name within `room` pixels, at an em of `size` pixels. A shared prefix goes before anything else is cut.
 pub(super) fn name_within(scene: &Scene, part: &Part, room: f32, size: f32, lang: Lang) -> String {
-    let name = part.captions.first().map(|caption| caption_text(caption, lang)).unwrap_or_default();
+    let name = part.captions.first().map_or_default(|caption| caption_text(caption, lang));
     let fits = |text: &str| ems(text) * size <= room;
 
     if !name.contains('-') {

@@ -75,7 +75,7 @@ fn line(scene: &Scene, part: &Part, area: Rect, icon: Symbol, lang: Lang) -> Svg
                 | Caption::JoinedByName
         )
     };
-    let detail = part.captions.iter().skip(1).find(is_detail).map(|caption| caption_text(caption, lang)).unwrap_or_default();
+    let detail = part.captions.iter().skip(1).find(is_detail).map_or_default(|caption| caption_text(caption, lang));
     let details: Vec<String> = detail.split(" · ").filter(|words| !words.is_empty()).map(str::to_owned).collect();
     // What is wrong matters more than the whole name.
     let status = details.first().filter(|_| part.health >= Health::Look).map_or(0.0, |status| ems(status) * SMALL + 9.0);

@@ -21,7 +21,7 @@ const LARGE_EM: f32 = 20.0 * HEAVY;
 
 pub(super) fn stage(part: &Part, lang: Lang) -> Svg {
     let (area, x, y) = (part.rect, part.rect.center().x, part.rect.y + 10.0);
-    let whole = part.captions.first().map(|name| caption_text(name, lang)).unwrap_or_default();
+    let whole = part.captions.first().map_or_default(|name| caption_text(name, lang));
     let name =
         std::iter::once(whole.as_str()).chain(whole.split(' ').next()).find(|name| ems(name) * SMALL * HEAVY <= area.w).map(str::to_owned);
     svg![

@@ -10,7 +10,7 @@ use crate::svg::tree::{Svg, svg};
 
 pub(crate) fn section(part: &Part, lang: Lang) -> Svg {
     let (x, y) = (part.rect.x, part.rect.y + 13.0);
-    let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
+    let title = part.captions.first().map_or_default(|it| caption_text(it, lang));
     let remark = part.captions.get(1).map(|it| caption_text(it, lang));
     // Latin titles are set in letter-spaced capitals, which are wider than the measured text.
     let spread = if title.is_ascii() { 1.4 } else { 1.12 };

@@ -53,7 +53,7 @@ impl<'a> Focus<'a> {
             PartId::Node(name) => Some(ObjectRef::node(name.as_str())),
             _ => None,
         });
-        let alike = request.incident.map(|open| alike::other_roots(diagnosis, open)).unwrap_or_default();
+        let alike = request.incident.map_or_default(|open| alike::other_roots(diagnosis, open));
         let all = of_root
             .chain(findings.iter().take(1).flat_map(|(root, _)| root.peers()))
             .chain(subjects)

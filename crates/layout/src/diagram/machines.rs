@@ -93,7 +93,7 @@ impl Machine {
         let mut pods: Vec<_> = pods.into_iter().map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
         pods.order_by_key(|(_, health)| Reverse(*health));
         pods.truncate(MAX_SQUARES);
-        let meters = listed.map(|node| meters(report, node)).unwrap_or_default();
+        let meters = listed.map_or_default(|node| meters(report, node));
         Self { name: name.to_owned(), node, components, agents, pods, meters, arrivals: arrivals::cards(focus, name), rank }
     }
 

@@ -163,7 +163,7 @@ impl Overview {
         let rect_of = |id: &PartId| scene.parts.iter().find(|part| part.id == *id).map(|part| part.rect);
         let frame = self.map.as_ref().map_or_else(middle, |map| map.id().clone());
         let (own, whole) = (rect_of(&frame).unwrap_or_default(), rect_of(&middle()).unwrap_or_default());
-        let mut wires = self.map.as_ref().map(|map| map.wires.clone()).unwrap_or_default();
+        let mut wires = self.map.as_ref().map_or_default(|map| map.wires.clone());
         if wires.is_empty() && own.y <= whole.y {
             wires.push(labelled(&Components::id(), &frame, text!("runs", "运行")));
         }

@@ -192,7 +192,7 @@ impl Grid {
     fn steps(&self, at: usize) -> impl Iterator<Item = (usize, usize, f32)> {
         let (width, column) = (self.xs.len(), at % self.xs.len());
         let ways = [
-            (Some(at + 1).filter(|_| column + 1 < width), 0),
+            ((column + 1 < width).then_some(at + 1), 0),
             (at.checked_sub(1).filter(|_| column > 0), 0),
             (Some(at + width), 1),
             (at.checked_sub(width), 1),

@@ -36,7 +36,7 @@ pub(super) fn reduce_crossings(slots: &mut Slots) {
             break;
         }
     }
-    slots.layers = best.map(|(_, layers)| layers).unwrap_or_default();
+    slots.layers = best.map_or_default(|(_, layers)| layers);
     for (layer, singles) in slots.layers.iter_mut().zip(singles) {
         layer.extend(singles);
     }

@@ -155,7 +155,7 @@ impl Item<'_> {
             ("NAMESPACE", _) => self.id().namespace.clone().unwrap_or_default(),
             (_, Self::Pod(it)) => pod_cell(it, title),
             (_, Self::Node(it)) => node_cell(cluster, it, title),
-            (_, Self::Other(it)) => it.fields.get(title).map(|it| it.value.clone()).unwrap_or_default(),
+            (_, Self::Other(it)) => it.fields.get(title).map_or_default(|it| it.value.clone()),
         }
     }
 

@@ -31,7 +31,7 @@ pub(super) fn event_row(row: Row<'_>, part: &mut Part) -> Event {
         object,
         kind: own("TYPE").unwrap_or_default(),
         reason: own("REASON").unwrap_or_default(),
-        message: own("MESSAGE").map(without_container).unwrap_or_default(),
+        message: own("MESSAGE").map_or_default(without_container),
         last: last_stamp,
         age_secs: parse_age(last),
         first_age_secs: age(["FIRST SEEN", "FIRSTSEEN"]).and_then(parse_age),
@@ -170,7 +170,7 @@ pub(super) fn api_event(it: Object<'_>, part: &mut Part) -> Event {
         object,
         kind: own(&["type"]).unwrap_or_default(),
         reason: own(&["reason"]).unwrap_or_default(),
-        message: own(&["message", "note"]).map(without_container).unwrap_or_default(),
+        message: own(&["message", "note"]).map_or_default(without_container),
         last,
         age_secs: None,
         first_age_secs: secs_before(first, last),
@@ -185,19 +185,19 @@ pub(super) fn api_event(it: Object<'_>, part: &mut Part) -> Event {
 /// The output of `kubectl describe event`.
 pub(super) fn described_alone(it: &Described, part: &mut Part) -> Event {
     let field = |keys: &[&str]| keys.iter().find_map(|key| find(&it.fields, key));
-    let own = |keys: &[&str]| field(keys).map(|field| field.value.clone()).unwrap_or_default();
+    let own = |keys: &[&str]| field(keys).map_or_default(|field| field.value.clone());
     let about = field(&["Involved Object", "Regarding"]);
     let text = |key: &str| about.and_then(|about| about.child(key)?.known());
     let last = Stamp::parse(&own(&["Last Timestamp", "Deprecated Last Timestamp", "Event Time"]));
     let first = Stamp::parse(&own(&["First Timestamp", "Deprecated First Timestamp", "Event Time"]));
     let message = field(&["Message", "Note"]);
-    let span = message.or(it.fields.first()).map(|field| field.span).unwrap_or_default();
+    let span = message.or(it.fields.first()).map_or_default(|field| field.span);
     part.observed(last, span);
     Event {
         object: text("Kind").zip(text("Name")).map(|(kind, name)| object(kind, text("Namespace"), name)),
         kind: own(&["Type"]),
         reason: own(&["Reason"]),
-        message: message.map(|field| field.values().map(|(line, _)| line).collect::<Vec<_>>().join(" ")).unwrap_or_default(),
+        message: message.map_or_default(|field| field.values().map(|(line, _)| line).collect::<Vec<_>>().join(" ")),
         last,
         age_secs: None,
         first_age_secs: secs_before(first, last),

@@ -26,7 +26,7 @@ pub(super) fn read(node: &mut Node, row: Row<'_>) {
     keep(&mut node.kernel, "KERNEL-VERSION");
     keep(&mut node.runtime, "CONTAINER-RUNTIME");
     if row.has("ROLES") {
-        node.roles = row.cell("ROLES").map(|roles| order::set(roles.split(',').map(str::to_owned))).unwrap_or_default();
+        node.roles = row.cell("ROLES").map_or_default(|roles| order::set(roles.split(',').map(str::to_owned)));
         node.roles_seen = Some(row.span);
     }
     if let Some(age) = row.cell("AGE").and_then(parse_age) {

@@ -101,7 +101,7 @@ fn by_controller(cluster: &Cluster, (value, evidence): (String, Vec<Span>)) -> O
         .pods
         .values()
         .find(|pod| pod.sightings.first() == evidence.first())
-        .map(|pod| pod.component.as_ref().map(|it| it.product.clone()).unwrap_or_default());
+        .map(|pod| pod.component.as_ref().map_or_default(|it| it.product.clone()));
     let controller = controller.unwrap_or_default();
     let sign = phrase!(
         "inferred from {controller}, which installs or manages it",

@@ -63,7 +63,7 @@ impl Sink for Builder {
     }
 
     fn log_values(&mut self, values: Vec<(&'static str, String)>) {
-        self.logs.next_values = Some(values).filter(|_| !self.ignored());
+        self.logs.next_values = (!self.ignored()).then_some(values);
     }
 
     fn unit(&mut self, report: UnitReport) {

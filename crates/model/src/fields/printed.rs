@@ -108,7 +108,7 @@ const PRINTED: &[Row] = &[
 
 /// The columns and the labels of an API path; both are empty if kubectl does not print it.
 pub(crate) fn printed_names(path: &str) -> (&'static [&'static str], &'static [&'static str]) {
-    PRINTED.iter().find(|(own, ..)| *own == path).map(|&(_, columns, labels)| (columns, labels)).unwrap_or_default()
+    PRINTED.iter().find(|(own, ..)| *own == path).map_or_default(|&(_, columns, labels)| (columns, labels))
 }
 
 /// Whether a key of `Other::fields` is this API path, or one of its columns or labels.

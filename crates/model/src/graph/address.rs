@@ -31,7 +31,7 @@ impl<'a> Address<'a> {
         // Without a scheme, a small number is more likely the tag of an image: `postgres:16`.
         let is_address = !scheme.is_empty() || port.is_some_and(|port| port >= 80 || matches!(port, 25 | 53));
         let is_local = matches!(scheme, "file" | "unix" | "s3" | "gs");
-        Some(Self { port, scheme, ..Self::host(host)? }).filter(|_| is_address && !is_local)
+        (is_address && !is_local).then_some(Self { port, scheme, ..Self::host(host)? })
     }
 
     /// A bare host name or IPv4 address.

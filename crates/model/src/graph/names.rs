@@ -93,7 +93,7 @@ fn sub_paths<'a>(spec: &'a Spec, source: &Node) -> Vec<&'a Node> {
     if !spec.is_editable() || !matches!(source.key.as_str(), "configMap" | "secret") || source.get("items").is_some() {
         return Vec::new();
     }
-    let volumes = spec.pod_spec().map(|pod| pod.select("volumes.*")).unwrap_or_default();
+    let volumes = spec.pod_spec().map_or_default(|pod| pod.select("volumes.*"));
     let volume = volumes.into_iter().find(|it| it.children().iter().any(|child| std::ptr::eq(child, source)));
     let Some(name) = volume.and_then(|it| it.text_at("name")) else { return Vec::new() };
     let mounts = spec.containers().into_iter().flat_map(|it| it.select("volumeMounts.*")).filter(|it| it.text_at("name") == Some(name));
@@ -229,7 +229,7 @@ impl<'a> LooseEnds<'a> {
 }
 
 fn usage(id: &ObjectRef, relation: Relation) -> (ObjectRef, Option<Relation>) {
-    (id.clone(), Some(relation).filter(|_| matches!(id.kind, Kind::Service | Kind::ServiceAccount)))
+    (id.clone(), matches!(id.kind, Kind::Service | Kind::ServiceAccount).then_some(relation))
 }
 
 /// Whether a reference evidently means this object: by its name, or because it has every key that the reference reads.

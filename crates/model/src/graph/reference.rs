@@ -149,7 +149,7 @@ impl Reference {
 
     /// What its holder does with the target, and how that is known: `calls cart:7070`.
     pub fn purpose(&self) -> Phrase {
-        let port = self.port.as_ref().and_then(Node::literal).map(|it| format!(":{it}")).unwrap_or_default();
+        let port = self.port.as_ref().and_then(Node::literal).map_or_default(|it| format!(":{it}"));
         let target = format!("{}{port}", self.wanted.name);
         match self.relation {
             Relation::Routes => phrase!("routes requests to {target}", "把请求转发到 {target}", target = target),

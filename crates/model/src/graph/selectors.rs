@@ -320,7 +320,7 @@ impl<'a> LooseEnds<'a> {
             member.labels().into_iter().any(is_alike)
         };
         let (differing, typos) = (differing.clone().count(), differing.filter(|it| is_typo(it)).count());
-        let ports = self.graph.workload_of(self.cluster, member.id()).map(Spec::container_ports).unwrap_or_default();
+        let ports = self.graph.workload_of(self.cluster, member.id()).map_or_default(Spec::container_ports);
         let targets: Vec<&str> = query.holder.service_ports().iter().filter_map(|it| it.target?.text()).collect();
         let has_port = targets.iter().any(|target| ports.iter().any(|it| it.is(target)));
         let shares_key = query.selector.pairs.iter().any(|it| member.label(&it.key).is_some());

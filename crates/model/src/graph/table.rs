@@ -106,6 +106,6 @@ impl ByName {
     /// The maps of an object that hold this reference.
     pub(super) fn holders<'a>(&self, spec: &'a Spec) -> Vec<&'a Node> {
         let root = if self.from == POD { spec.pod_spec() } else { Some(&spec.root) };
-        root.map(|it| it.select(self.holder)).unwrap_or_default()
+        root.map_or_default(|it| it.select(self.holder))
     }
 }

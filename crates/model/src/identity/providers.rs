@@ -27,7 +27,7 @@ pub fn is_dns_service(cluster: &Cluster, id: &ObjectRef) -> bool {
     if id.kind != Kind::Service || !matches!(id.namespace.as_deref(), Some("kube-system" | "openshift-dns")) {
         return false;
     }
-    let ports = cluster.graph.spec(id).map(|service| service.service_ports()).unwrap_or_default();
+    let ports = cluster.graph.spec(id).map_or_default(|service| service.service_ports());
     let has_label = cluster.others.get(id).and_then(selector).is_some_and(|(labels, _)| labels.contains(&("k8s-app", "kube-dns")));
     let has_name = || recognise(id.namespace.as_deref(), &id.name, &[]).is_some_and(|component| component.role == Role::Dns);
     (ports.is_empty() || ports.iter().any(|port| port.is("53"))) && (has_label || has_name())

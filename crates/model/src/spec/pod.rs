@@ -35,7 +35,7 @@ impl Spec {
 
     /// All containers of its pods, init containers first.
     pub fn containers(&self) -> Vec<&Node> {
-        self.pod_spec().map(|pod| pod.select("initContainers|containers.*")).unwrap_or_default()
+        self.pod_spec().map_or_default(|pod| pod.select("initContainers|containers.*"))
     }
 
     /// The containers that keep running: the ordinary ones and sidecars.

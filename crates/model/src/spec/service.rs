@@ -30,7 +30,7 @@ impl Spec {
     pub fn service_ports(&self) -> Vec<ServicePort<'_>> {
         let ports = self.root.select("spec.ports.*").into_iter().filter_map(|item| {
             let number = item.get("port")?;
-            let target = item.get("targetPort").filter(|it| it.int() != Some(0)).or(Some(number).filter(|_| self.is_editable()));
+            let target = item.get("targetPort").filter(|it| it.int() != Some(0)).or(self.is_editable().then_some(number));
             Some(ServicePort { item, number, name: item.get("name"), target, protocol: item.text_at("protocol").unwrap_or("TCP") })
         });
         ports.collect()

@@ -174,7 +174,7 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
         let at = if is_tool_command(typed) { 0 } else { find_tool(typed)? };
         let (between, typed) = typed.split_at_checked(at)?;
         let known = between.is_empty() || between.contains("git:(") && between.split_whitespace().count() <= 3;
-        return Some(typed).filter(|_| known && head.split_whitespace().count() <= 6);
+        return (known && head.split_whitespace().count() <= 6).then_some(typed);
     }
     // Rules out nearly every line of output.
     let start = line.as_bytes().get(..MAX_PROMPT_LEN).unwrap_or(line.as_bytes());

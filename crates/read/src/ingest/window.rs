@@ -68,7 +68,7 @@ impl<'a> Window<'a> {
     pub fn secrets(from: &'a mut dyn Read, gb18030: Option<MakeGb18030>) -> Vec<Found> {
         let Ok(mut window) = Self::open(SourceId::default(), from, gb18030, 0, Some(Scan::default())) else { return Vec::new() };
         window.drain();
-        window.secrets.take().map(Scan::finish).unwrap_or_default()
+        window.secrets.take().map_or_default(Scan::finish)
     }
 
     fn open(

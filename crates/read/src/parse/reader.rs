@@ -241,9 +241,8 @@ impl Reader<'_> {
             self.set_command(None);
         }
         self.context.told = self.correction_at(look.span(0));
-        let leads = || {
-            Some(&(&log::FORMAT as &dyn Format)).filter(|_| self.context.asked.foreign.is_none() && is_log_preamble(look, &self.context))
-        };
+        let leads =
+            || (self.context.asked.foreign.is_none() && is_log_preamble(look, &self.context)).then_some(&(&log::FORMAT as &dyn Format));
         let alone = || Some(&(&sentence::FORMAT as &dyn Format)).filter(|format| format.matches(look, &self.context));
         let Some(format) = FORMATS.iter().find(|format| format.matches(look, &self.context)).or_else(leads).or_else(alone) else {
             self.unrecognised(look);
@@ -329,7 +328,7 @@ impl Reader<'_> {
     }
 
     fn set_command(&mut self, command: Option<Command>) {
-        let line = command.as_ref().map(|typed| CommandLine::from_words(&typed.words, typed.pipes.clone())).unwrap_or_default();
+        let line = command.as_ref().map_or_default(|typed| CommandLine::from_words(&typed.words, typed.pipes.clone()));
         let mut parsed = KubectlCommand::new(&line);
         self.whole = command.as_ref().and_then(|command| self.kube_context.add_selection(&mut parsed, command)).map(Rc::from);
         self.context.command_seen = command.is_some() && parsed.foreign.is_none();

@@ -61,7 +61,7 @@ impl Masker {
                 return;
             }
             (Area::Data, _) if is_system_file(key) && (text.starts_with(['|', '>']) || text.contains("\\n")) => None,
-            (Area::Data, _) => Some(Secret::Data).filter(|_| !is_harmless_value(text)),
+            (Area::Data, _) => (!is_harmless_value(text)).then_some(Secret::Data),
             (Area::Secrets, _) => entry(Collection::Secrets, key, text),
             (Area::Env, "name" | "Name") => {
                 text.clone_into(&mut self.name);

@@ -116,7 +116,7 @@ impl Kept {
 
 /// The lines that show an outage, a slowdown or stalled work.
 pub(crate) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
-    let mut requests = failing_ends(cluster).next().map(|(_, last)| last).unwrap_or_default();
+    let mut requests = failing_ends(cluster).next().map_or_default(|(_, last)| last);
     let noise = Noise::find(cluster);
     requests.extend(noise.proof.iter().chain(noise.short_failure(cluster).into_iter().flat_map(|(_, route)| &route.requests)));
     for outage in outages_without(cluster, &noise) {

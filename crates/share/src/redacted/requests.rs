@@ -91,7 +91,7 @@ impl Requests {
             request.millis.map(|millis| format!("{millis}ms")),
             (!request.bare_duration.is_empty()).then(|| format!("duration={}", request.bare_duration)),
             (!request.backend.is_empty()).then(|| format!("[{}]", request.backend)),
-            Some(request.upstream.to_owned()).filter(|_| !request.backend.is_empty()),
+            (!request.backend.is_empty()).then_some(request.upstream.to_owned()),
         ];
         Some((joined(words), message))
     }

@@ -286,7 +286,7 @@ fn objects(text: &[&str], document: Lines) -> Vec<Item> {
     let starts_with = |line: &str| text.get(document.start) == Some(&line);
     let mut fields = Field::all(text, document.start + usize::from(starts_with("---"))..document.end);
     if starts_with("{") {
-        fields = fields.first().map(|it| it.inner(text)).unwrap_or_default();
+        fields = fields.first().map_or_default(|it| it.inner(text));
     }
 
     match fields.iter().find(|it| it.key(text) == "items") {

@@ -41,7 +41,7 @@ pub(super) fn to_matched_words(selection: &Selection<'_>, report: &Report, lines
         let short = match line.find(message).filter(|_| matches!(parsed.body, Body::Plain | Body::Klog)) {
             Some(start) => replace_ranges(line, vec![(start..start + message.len(), words.clone().into())]).into_owned(),
             None => {
-                let time = time_of_line(&parsed).map(|time| time.utc().replace(" UTC", "Z ").replacen(' ', "T", 1)).unwrap_or_default();
+                let time = time_of_line(&parsed).map_or_default(|time| time.utc().replace(" UTC", "Z ").replacen(' ', "T", 1));
                 let level = match parsed.level {
                     Level::Fatal => "FATAL",
                     Level::Error => "ERROR",
@@ -49,7 +49,7 @@ pub(super) fn to_matched_words(selection: &Selection<'_>, report: &Report, lines
                     _ => "INFO",
                 };
                 let id = line.split([' ', ',', '{', '}']).find(|field| is_request_id(field) && !words.contains(field));
-                format!("{}{time}{level} {}{words}", split_prefix(line).0, id.map(|id| id.replace('"', "") + " ").unwrap_or_default())
+                format!("{}{time}{level} {}{words}", split_prefix(line).0, id.map_or_default(|id| id.replace('"', "") + " "))
             }
         };
         if short != line {

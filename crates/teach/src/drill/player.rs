@@ -41,6 +41,6 @@ impl Player {
 
     /// Completions for the last word of a command.
     pub fn complete(&mut self, payload: &str, command: &str) -> Vec<String> {
-        self.exercise(payload).map(|it| it.complete(command)).unwrap_or_default()
+        self.exercise(payload).map_or_default(|it| it.complete(command))
     }
 }

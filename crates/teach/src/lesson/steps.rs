@@ -89,7 +89,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
 /// Builds a step from its entry in `steps.yaml`. The entry's answer, if any, is the first to be revealed.
 fn step(id: &str, case: Case, lit: Vec<PartId>) -> Option<Step> {
     let texts = TEXTS.iter().find(|it| it.id == id)?;
-    let optional = |text: Option<Text>| text.map(|text| filled(text, &case)).unwrap_or_default();
+    let optional = |text: Option<Text>| text.map_or_default(|text| filled(text, &case));
     let answer = optional(texts.answer);
     let notes = Notes {
         ask: filled(texts.ask, &case),

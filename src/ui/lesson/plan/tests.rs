@@ -27,7 +27,7 @@ fn place<'a>(state: &AppState, steps: &'a [Step]) -> (&'a str, usize) {
 }
 
 fn options(state: &AppState) -> String {
-    state.class_route().map(|route| route.options()).unwrap_or_default()
+    state.class_route().map_or_default(|route| route.options())
 }
 
 /// The steps that one key shows, from the current one.

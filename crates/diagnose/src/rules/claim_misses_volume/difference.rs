@@ -105,7 +105,7 @@ fn selector<'a>(claim: &'a Spec, volume: &'a Spec) -> Option<Difference<'a>> {
     let (field, labels) = (claim.root.at("spec.selector")?, volume.labels());
     let is_known = volume.is_complete() && !field.has_placeholder() && !labels.is_some_and(Node::has_placeholder);
     let selector = Selector::new(field);
-    let offered = labels.map(Node::printed_labels).unwrap_or_default();
+    let offered = labels.map_or_default(Node::printed_labels);
     (is_known && !selector.matches_node(labels))
         .then(|| Difference::new(Field::Selector, (&selector.to_string(), Some(field)), (&offered, labels)))
 }

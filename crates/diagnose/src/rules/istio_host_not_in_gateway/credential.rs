@@ -43,7 +43,7 @@ pub(super) fn findings(cluster: &Cluster) -> Vec<Candidate> {
         if let Some(name) = secret {
             pasted.secrets.entry(name).or_default().push(spec);
         }
-        for label in spec.pod_labels().map(Node::children).unwrap_or_default() {
+        for label in spec.pod_labels().map_or_default(Node::children) {
             pasted.by_label.entry((label.key.as_str(), label.text())).or_default().push(spec);
         }
     }

@@ -55,7 +55,7 @@ pub(super) fn baseline(workload: &Spec, minor: u32) -> Vec<Violation> {
         let handlers = container.select("livenessProbe|readinessProbe|startupProbe").into_iter().chain(container.select("lifecycle.*"));
         found.extend(handlers.flat_map(|it| ["httpGet.host", "tcpSocket.host"].map(|path| forbidden(it, path, ""))).flatten());
     }
-    let annotations = workload.pod_template().map(|it| it.select("metadata.annotations.*")).unwrap_or_default();
+    let annotations = workload.pod_template().map_or_default(|it| it.select("metadata.annotations.*"));
     let is_unconfined = |it: &&Node| it.key.starts_with("container.apparmor.security.beta.") && it.text() == Some("unconfined");
     found.extend(annotations.into_iter().filter(is_unconfined).map(|it| remove(it, "AppArmor")));
     found

@@ -47,7 +47,7 @@ pub(crate) fn add(draft: &mut Draft<'_>, id: &ObjectRef, pods: &[&Pod]) {
     draft.add_section(pod_list(cluster, text!("Pods", "Pod"), listed));
     relations::add(draft, id);
     draft.add_section(list(text!("Labels", "标签"), pairs(spec.and_then(Spec::labels))));
-    records::add(draft, id, other.map(|it| it.sightings.as_slice()).unwrap_or_default(), pods);
+    records::add(draft, id, other.map_or_default(|it| it.sightings.as_slice()), pods);
     if spec.is_some_and(|it| it.pod_spec().is_some()) {
         relations::offer_reach(draft, id);
     } else if let Some(pod) = pods.iter().find(|it| !it.has_finished()) {
@@ -105,7 +105,7 @@ fn declared(cluster: &Cluster, spec: &Spec, other: Option<&Other>) -> FactSectio
             .field(text!("Type", "类型"), kind.map(Value::plain))
             .field(text!("Cluster IP", "集群 IP"), texts("spec.clusterIP"))
             .field(text!("Ports", "端口"), spec.service_ports().iter().map(service_port))
-            .field(text!("Endpoints", "端点"), other.map(|it| endpoints(cluster, it)).unwrap_or_default());
+            .field(text!("Endpoints", "端点"), other.map_or_default(|it| endpoints(cluster, it)));
     }
     let selector = shown_selector(cluster, &spec.id).or_else(|| spec.root.at("spec.selector").map(Selector::new));
     // Only the names of the keys: the values may be secret.
@@ -133,7 +133,7 @@ fn pairs(map: Option<&Node>) -> Vec<Value> {
 
 /// `80/TCP → 8080`.
 fn service_port(port: &ServicePort<'_>) -> Value {
-    let target = port.target.and_then(Node::text).map(|it| format!(" → {it}")).unwrap_or_default();
+    let target = port.target.and_then(Node::text).map_or_default(|it| format!(" → {it}"));
     let name = port.name.and_then(Node::text).map(str::to_owned);
     let node_port = port.item.text_at("nodePort").map(|it| format!("nodePort {it}"));
     let note = name.into_iter().chain(node_port).collect::<Vec<_>>().join(" · ");

@@ -26,7 +26,7 @@ pub(in crate::diagram) fn add_reason(report: &Ranked<'_>, inventory: &mut Invent
         return;
     }
     let Some(at) = inventory.find(report, &root.subject) else { return };
-    let failing = inventory.items.get(at).map(|item| settings(report, inventory, focus, item)).unwrap_or_default();
+    let failing = inventory.items.get(at).map_or_default(|item| settings(report, inventory, focus, item));
     if let Some(item) = inventory.items.get_mut(at) {
         let lacks_words = failing.is_empty() && item.card.brief.is_none() && focus.request.height > 0;
         item.reason = if lacks_words { vec![cause(root)] } else { failing };

@@ -46,7 +46,7 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
 fn details(subject: &Subject<'_>, pod: &Pod, reason: &Reason<'_>) -> Vec<Setting> {
     let nodes = subject.report.cluster.nodes.values();
     match reason.what {
-        RefusalReason::Insufficient => reason.resource().map(|resource| room_left(subject, pod, resource)).unwrap_or_default(),
+        RefusalReason::Insufficient => reason.resource().map_or_default(|resource| room_left(subject, pod, resource)),
         RefusalReason::Selector => {
             let labels = selector(pod).into_iter().map(|(key, value)| format!("{key}={value}")).chain(affinity(pod));
             labels.take(MAX_NODES).map(|label| Setting::new(phrase!("Pod requires", "Pod 要求"), label)).collect()

@@ -79,7 +79,7 @@ fn workloads_behind(all: &Inventory, report: &Ranked<'_>, index: &Index<'_>, ser
     }
     let behind = index.behind(service);
     let pods = if let Behind::Pods(pods) = &behind { pods.as_slice() } else { &[] };
-    let selected = report.cluster.graph.selection(&service.id).map(|reference| reference.ends()).unwrap_or_default();
+    let selected = report.cluster.graph.selection(&service.id).map_or_default(|reference| reference.ends());
     let ends = pods.iter().map(|pod| &pod.id).take(MAX_ENDS).chain(selected.iter().take(MAX_ENDS));
     let found: BTreeSet<usize> = ends.filter_map(|id| all.find(report, id)).collect();
     found.into_iter().filter(|at| all.items.get(*at).is_some_and(|item| !item.is_hook)).collect()

@@ -51,7 +51,7 @@ fn add_details(report: &Ranked<'_>, card: &mut ObjectCard) {
     if let Some((cpu, memory)) = offered("cpu").zip(offered("memory")) {
         card.details.push(words(phrase!("{cpu} CPU, {memory}", "{cpu} CPU，{memory}", cpu = cpu, memory = memory)));
     }
-    let bars = cluster.nodes.get(name).map(|node| meters(report, node)).unwrap_or_default();
+    let bars = cluster.nodes.get(name).map_or_default(|node| meters(report, node));
     card.details.extend(bars.into_iter().filter(|bar| bar.resource != "pods").map(|bar| bar.caption));
 }
 

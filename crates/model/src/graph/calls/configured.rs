@@ -32,7 +32,7 @@ pub(super) fn calls(graph: &Graph) -> impl Iterator<Item = (&Spec, Found<'_>)> {
         }
     }
     readers.into_iter().flat_map(move |((config, how), workloads)| {
-        let lists = graph.spec(config).map(|it| addresses(graph, it, how)).unwrap_or_default();
+        let lists = graph.spec(config).map_or_default(|it| addresses(graph, it, how));
         lists.into_iter().flat_map(move |found| with_callers(workloads.values().copied().collect(), how, &found))
     })
 }
@@ -52,7 +52,7 @@ pub(super) fn imported_from_secrets<'g: 'a, 'a>(
     }
     let mut calls = Vec::new();
     for (secret, workloads) in readers {
-        let entries = graph.spec(secret).map(|secret| secret.root.select("stringData|data.*")).unwrap_or_default();
+        let entries = graph.spec(secret).map_or_default(|secret| secret.root.select("stringData|data.*"));
         let variables: Vec<_> = entries.into_iter().map(|entry| (entry.key.as_str(), entry)).collect();
         calls.extend(with_callers(workloads.into_values().collect(), Use::Variables, &find(&variables)));
     }
@@ -87,7 +87,7 @@ fn uses(workload: &Spec) -> Vec<(&str, Use<'_>)> {
     let containers = workload.containers();
     let imported = containers.iter().flat_map(|it| it.select("envFrom.*.configMapRef.name")).filter_map(Node::text);
     let mut uses: Vec<_> = imported.map(|name| (name, Use::Variables)).collect();
-    let volumes = workload.pod_spec().map(|pod| pod.select("volumes.*")).unwrap_or_default();
+    let volumes = workload.pod_spec().map_or_default(|pod| pod.select("volumes.*"));
     let volumes: BTreeMap<&str, &Node> = volumes.into_iter().filter_map(|it| Some((it.text_at("name")?, it))).collect();
     for mount in containers.iter().flat_map(|it| it.select("volumeMounts.*")) {
         let Some(volume) = mount.text_at("name").and_then(|name| volumes.get(name)) else { continue };

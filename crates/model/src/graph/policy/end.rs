@@ -112,7 +112,7 @@ impl<'a> End<'a> {
         if let Ok(number) = written.parse() {
             return Port { number: Some(number), name: None, protocol };
         }
-        let declared = self.spec.map(Spec::container_ports).unwrap_or_default();
+        let declared = self.spec.map_or_default(Spec::container_ports);
         let found = declared.iter().find(|it| it.is(written) && it.protocol == protocol);
         Port { number: found.and_then(|it| it.number.int()), name: Some(written), protocol }
     }

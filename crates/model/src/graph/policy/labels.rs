@@ -53,7 +53,7 @@ impl<'a> Labels<'a> {
 
 /// The labels that a pod template must have to match a selector.
 pub(super) fn required_labels(selector: Option<&Node>) -> impl Iterator<Item = (&str, &str)> {
-    let selector = selector.filter(|it| !it.has_placeholder()).map(Selector::new).unwrap_or_default();
+    let selector = selector.filter(|it| !it.has_placeholder()).map_or_default(Selector::new);
     selector.pairs.into_iter().filter(|it| !is_added_label(&it.key)).filter_map(|it| Some((it.key.as_str(), it.text()?)))
 }
 

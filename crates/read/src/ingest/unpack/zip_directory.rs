@@ -59,7 +59,7 @@ impl Directory {
         let (mut until, mut count, mut length, mut claimed) =
             (place, little_endian(end, 10, 2), little_endian(end, 12, 4), little_endian(end, 16, 4));
         let mut wide = false;
-        let locator = place.checked_sub(LOCATOR_64_LENGTH).map(|at| read_at(origin, meter, at, 20)).unwrap_or_default();
+        let locator = place.checked_sub(LOCATOR_64_LENGTH).map_or_default(|at| read_at(origin, meter, at, 20));
         if locator.starts_with(LOCATOR_64) {
             // If bytes precede the zip, the directory is not at the stated offset but directly before the end record.
             for at in [little_endian(&locator, 8, 8), place.saturating_sub(LOCATOR_64_LENGTH + END_64_LENGTH as u64)] {

@@ -71,7 +71,7 @@ impl Record {
         let short = |at: usize| u16::try_from(little_endian(fields, at, 2)).unwrap_or_default();
         let (mut size, mut packed, mut at) = (little_endian(fields, 18, 4), little_endian(fields, 14, 4), at);
         // zip64 stores only the values that need it, in this order.
-        let mut wide = field(&extra, 1).unwrap_or_default().chunks_exact(8);
+        let mut wide = field(&extra, 1).unwrap_or_default().as_chunks::<8>().0.iter();
         for value in [&mut size, &mut packed, &mut at] {
             if *value == ELSEWHERE
                 && let Some(found) = wide.next()

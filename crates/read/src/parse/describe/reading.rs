@@ -192,7 +192,7 @@ impl DescribeReading {
         let name =
             value("Name").filter(|_| !fragment).or_else(|| holder().filter(|_| resource == "nodes")).or_else(|| self.name_from_command());
         let namespace = value("Namespace").filter(|it| is_name(it)).or_else(|| self.context.namespace().map(str::to_owned));
-        let span = spans.first().zip(spans.last()).map(|(first, last)| first.to(*last)).unwrap_or_default();
+        let span = spans.first().zip(spans.last()).map_or_default(|(first, last)| first.to(*last));
         let described = Described { resource, namespace, name: name.unwrap_or_default(), fields, span };
         self.note(&described, fragment);
         sink.record(Record::Described(&described));

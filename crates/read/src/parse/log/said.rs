@@ -28,7 +28,7 @@ pub fn message_of_line<'a>(line: &Line<'a>, buffer: &'a mut String) -> &'a str {
         Body::Logfmt => join_fields(line.rest, &mut Fields(line.rest), buffer),
     };
     if let Some(object) =
-        Some(line.rest).filter(|_| line.level >= Level::Warning).and_then(|text| object_in_fields(text).or_else(|| synced_object(text)))
+        (line.level >= Level::Warning).then_some(line.rest).and_then(|text| object_in_fields(text).or_else(|| synced_object(text)))
     {
         buffer.push_str(text.unwrap_or_default());
         buffer.insert_str(0, &object);

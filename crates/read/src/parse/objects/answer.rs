@@ -164,7 +164,7 @@ impl Found<'_> {
         }
         // The value may be the state itself, without `state` or `lastState` around it.
         let alone = value.get("state").is_none() && value.get("lastState").is_none();
-        for (name, state) in [("State", value.get("state")), ("Last State", value.get("lastState").or(Some(value).filter(|_| alone)))] {
+        for (name, state) in [("State", value.get("state")), ("Last State", value.get("lastState").or(alone.then_some(value)))] {
             let Some(state) = state else { continue };
             let states = [("Waiting", "waiting"), ("Terminated", "terminated"), ("Running", "running")];
             let (state_name, inner) = states.iter().find_map(|(name, key)| Some((*name, state.get(key)?))).unwrap_or(("Terminated", state));

@@ -205,7 +205,7 @@ fn ports(it: &Other) -> Option<String> {
     for at in 0..100 {
         let field = |key: &str| it.field(&[&format!("spec.ports.{at}.{key}")]).map(|it| it.value.as_str());
         let Some(port) = field("port") else { break };
-        let node = field("nodePort").map(|it| format!(":{it}")).unwrap_or_default();
+        let node = field("nodePort").map_or_default(|it| format!(":{it}"));
         all.push(format!("{port}{node}/{}", field("protocol").unwrap_or("TCP")));
     }
     it.field(&["spec.type"])?;

@@ -96,7 +96,7 @@ impl Kubectl {
             out.line("Type\tReason\tAge\tFrom\tMessage\n----\t------\t----\t----\t-------", None);
             for event in events {
                 let age = event.age_secs.or_else(|| Some(now?.0 - event.last?.0)).map_or_else(|| "<unknown>".to_owned(), human_duration);
-                let count = event.count.filter(|count| *count > 1).map(|count| format!(" (x{count})")).unwrap_or_default();
+                let count = event.count.filter(|count| *count > 1).map_or_default(|count| format!(" (x{count})"));
                 let cells = [&event.kind, &event.reason, &(age + &count), event.source.as_deref().unwrap_or_default(), &event.message];
                 out.line(&cells.join("\t"), Some(&Node { span: event.span, ..Node::default() }));
             }

@@ -71,7 +71,7 @@ impl Kubectl {
         }
         let pod = self.cluster().pods.get(&object(&Kind::Pod, &name, scope));
         let container = typed.flag("container").or_else(|| typed.args.get(1).map(String::as_str));
-        let all = pod.map(|pod| pod.containers.as_slice()).unwrap_or_default();
+        let all = pod.map_or_default(|pod| pod.containers.as_slice());
         if let Some(container) = container.filter(|it| !all.is_empty() && all.iter().all(|have| have.name != **it)) {
             return Answer::failed(&format!("error: container {container} is not valid for pod {name}"));
         }

@@ -122,7 +122,7 @@ impl Kubectl {
 
     /// Reconstructs the command for output that was pasted without one.
     fn command_for(&self, it: &Sighting) -> String {
-        let place = self.id(it).namespace.map(|namespace| format!(" -n {namespace}")).unwrap_or_default();
+        let place = self.id(it).namespace.map_or_default(|namespace| format!(" -n {namespace}"));
         let (kind, name) = (it.kind.name().to_ascii_lowercase(), &it.name);
         match &it.form {
             Form::Row(..) => format!("kubectl get {}{place}", it.kind.plural()),

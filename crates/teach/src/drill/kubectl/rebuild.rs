@@ -93,7 +93,7 @@ impl Kubectl {
     /// What the description declares. It is analysed on its own, because the model of a cluster keeps one spec for all pods of a
     /// controller, and none for the ReplicaSet or Job of a controller.
     fn declared(&self, id: &ObjectRef, at: Lines) -> Option<Node> {
-        let namespace = id.namespace.as_ref().map(|it| format!(" -n {it}")).unwrap_or_default();
+        let namespace = id.namespace.as_ref().map_or_default(|it| format!(" -n {it}"));
         let mut paste = format!("$ kubectl describe {} {}{namespace}\n", id.kind.plural(), id.name);
         for line in (at.from..=at.to).map(|number| self.line(at.text, number)) {
             match line.split_once("Controlled By:").filter(|_| matches!(id.kind, Kind::ReplicaSet | Kind::Job)) {

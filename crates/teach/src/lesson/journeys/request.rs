@@ -120,7 +120,7 @@ impl Target<'_> {
 
     fn output(&self, cluster: &Cluster, survivors: &Survivors<'_>, to: Actor) -> Option<String> {
         let list = |id: &ObjectRef| {
-            format!("kubectl get {}{}", id.kind.plural(), id.namespace.as_ref().map(|name| format!(" -n {name}")).unwrap_or_default())
+            format!("kubectl get {}{}", id.kind.plural(), id.namespace.as_ref().map_or_default(|name| format!(" -n {name}")))
         };
         let best_of = |role| cluster.pods_of(role).filter(|pod| !pod.is_done()).min_by_key(|pod| !survivors.works(pod));
         let pod = match to {

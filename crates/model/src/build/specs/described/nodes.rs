@@ -67,7 +67,7 @@ pub(super) fn copied_scalar(fields: &[Field], label: &str, key: &str) -> Option<
 
 /// The children of the field with that label.
 pub(super) fn below<'a>(fields: &'a [Field], label: &str) -> &'a [Field] {
-    find(fields, label).map(|it| it.children.as_slice()).unwrap_or_default()
+    find(fields, label).map_or_default(|it| it.children.as_slice())
 }
 
 /// These fields and all that are nested in them, in the order of the text.

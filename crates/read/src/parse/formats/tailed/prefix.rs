@@ -103,7 +103,7 @@ pub(crate) fn split<'a>(text: &'a str, known: &Known) -> Option<TailedLine<'a>> 
             let (pod, name) = inside.split_once(' ').map_or((inside, None), |(pod, name)| (pod, Some(name)));
             // Applications put the names of threads there: `[worker-1]`.
             let is_pod = known.rank(pod) > 0 && (known.has_command || known.rank(pod) > 2 || has_random_end(pod));
-            (Container::new(None, Some(pod).filter(|_| is_pod)?, name)?, message.strip_prefix(' ').unwrap_or(message), false)
+            (Container::new(None, is_pod.then_some(pod)?, name)?, message.strip_prefix(' ').unwrap_or(message), false)
         }
         b'a'..=b'z' | b'0'..=b'9' => {
             let (first, rest) = word(text);

@@ -3,7 +3,7 @@
 use super::*;
 
 fn summary(request: Request<'_>) -> String {
-    let millis = request.millis.map(|millis| format!("{millis}ms")).unwrap_or_default();
+    let millis = request.millis.map_or_default(|millis| format!("{millis}ms"));
     let all = [request.method, &request.route(), &request.status.to_string(), &millis, request.backend].join(" ");
     all.split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -99,7 +99,7 @@ pub(super) fn add(root: &mut Node, kind: &Kind, fields: &[Field]) {
 }
 
 fn add_node(root: &mut Node, fields: &[Field]) {
-    let values = |label: &str| find(fields, label).map(|it| it.values().collect::<Vec<_>>()).unwrap_or_default();
+    let values = |label: &str| find(fields, label).map_or_default(|it| it.values().collect::<Vec<_>>());
     let labels = values("Labels").into_iter().map(|(line, span)| line.split_once('=').map(|(key, value)| text(key, value, span)));
     put(root, "metadata", group("labels", labels));
     let taints = values("Taints").into_iter().filter(|it| it.0.contains(':')).map(|(line, span)| group("", taint(line, span)));

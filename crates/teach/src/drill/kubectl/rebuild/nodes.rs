@@ -62,7 +62,7 @@ pub(super) fn copied(fields: &[Field], label: &str, key: &str, convert: Convert)
 
 /// The children of the field with that label.
 pub(super) fn below<'a>(fields: &'a [Field], label: &str) -> &'a [Field] {
-    find(fields, label).map(|it| it.children.as_slice()).unwrap_or_default()
+    find(fields, label).map_or_default(|it| it.children.as_slice())
 }
 
 /// The entry of a map with that key.
