@@ -180,7 +180,7 @@ impl From<Text> for Phrase {
 /// A [`Phrase`] from two format strings over the same named values, each of which must use all of them.
 ///
 /// ```
-/// let p = porthole::phrase!("{n} ‹pod|pods›", "{n} 个 Pod", n = 3);
+/// let p = porthole_base::phrase!("{n} ‹pod|pods›", "{n} 个 Pod", n = 3);
 /// assert_eq!((p.en.as_str(), p.zh.as_str()), ("3 pods", "3 个 Pod"));
 /// ```
 ///
