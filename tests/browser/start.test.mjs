@@ -43,7 +43,7 @@ for (const scheme of ['http', 'file']) {
       'in the order of the calls',
     );
     assert.equal(answers[0].length, 2, JSON.stringify(answers[0]));
-    assert.match(answers[1][2].message, /end of buffer/);
+    assert.match(answers[1][2].message, /cannot be decoded/);
     assert.equal(answers[1][2].panic, null);
     assert.equal(answers[2].length, 2, 'a failed call does not end the worker');
   });

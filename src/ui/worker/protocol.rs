@@ -181,5 +181,5 @@ pub fn encode<T: Serialize>(message: &T) -> Coded<Vec<u8>> {
 
 /// Decodes a message. Trailing bytes are an error.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Coded<T> {
-    Ok(postcard::from_bytes_exact(bytes)?)
+    Ok(postcard::from_bytes_exact(bytes).map_err(|error| format!("a message cannot be decoded: {error:?}"))?)
 }
