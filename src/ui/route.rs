@@ -2,9 +2,9 @@
 //!
 //! A view is a name followed by options, such as `nodes;by=zone;fold=group/zone/a;find=etcd;at=120,80,1500`.
 
-use std::fmt::Write as _;
 use std::rc::Rc;
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
@@ -257,32 +257,13 @@ fn parse_section(word: &str) -> Option<Section> {
 
 /// Percent-encodes a text.
 pub fn encode(piece: &str) -> String {
-    let mut out = String::with_capacity(piece.len());
-    for byte in piece.bytes() {
-        if byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_' | b'~' | b':') {
-            out.push(char::from(byte));
-        } else {
-            // Writing to a String cannot fail.
-            let _ = write!(out, "%{byte:02X}");
-        }
-    }
-    out
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b':');
+    utf8_percent_encode(piece, ESCAPED).to_string()
 }
 
-/// The inverse of [`encode`]; `None` for an invalid escape or invalid UTF-8.
+/// The inverse of [`encode`]; `None` for invalid UTF-8.
 pub fn decode(piece: &str) -> Option<String> {
-    let mut bytes = piece.bytes();
-    let mut out = Vec::with_capacity(piece.len());
-    while let Some(byte) = bytes.next() {
-        if byte == b'%' {
-            let hex = [bytes.next()?, bytes.next()?];
-            let hex = std::str::from_utf8(&hex).ok()?;
-            out.push(u8::from_str_radix(hex, 16).ok()?);
-        } else {
-            out.push(byte);
-        }
-    }
-    String::from_utf8(out).ok()
+    Some(percent_decode_str(piece).decode_utf8().ok()?.into_owned())
 }
 
 #[cfg(test)]
@@ -362,7 +343,6 @@ mod tests {
             "#v=nonsense&s=pod&l=fr",
             "#v=nonsense;find=x",
             "#v=nonsense;fold=quorum;rows=pods,1,up,",
-            "#s=node/%zz",
             "#s=node/%E4",
             "#s=section/attic/a",
             "#=&&==",

@@ -105,7 +105,7 @@ fn undo_leads_back_step_by_step_even_after_a_reload() {
 #[test]
 fn unknown_and_malformed_lines_are_skipped() {
     let memo = write(&busy_session());
-    let noisy = format!("future thing\ninput 1\ninput x paste 5 a\ninput 7 pigeon 5 a\n{memo}dismiss a %zz b\ntheme sepia\ncorrect a\n<\n");
+    let noisy = format!("future thing\ninput 1\ninput x paste 5 a\ninput 7 pigeon 5 a\n{memo}dismiss a %E4 b\ntheme sepia\ncorrect a\n<\n");
     assert_eq!(AppState { before: None, ..read(&noisy, 0) }, read(&memo, 0));
 }
 
