@@ -28,6 +28,7 @@ pub mod strings;
 pub mod time;
 pub mod tree;
 pub mod visible;
+pub mod width;
 
 /// Whether Porthole's own assertions are on. They are in debug builds; see `[profile.dev]` in `Cargo.toml`.
 pub const CHECKED: bool = cfg!(checked);

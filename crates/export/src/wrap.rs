@@ -1,6 +1,8 @@
 //! Lines of a given width, in terminal columns. Chinese is two columns wide and may break anywhere, except before its closing and after its
 //! opening punctuation. Code between backticks is never broken, so that a command can be copied.
 
+use porthole_base::width::{cells, is_wide};
+
 /// Marks that may not begin a line.
 const CLOSING: &str = "，。、；：？！）》」』】”’…";
 /// Marks that may not end one.
@@ -8,7 +10,7 @@ const OPENING: &str = "（《「『【“‘";
 
 /// Columns that a text takes in a terminal.
 pub fn columns(text: &str) -> usize {
-    text.chars().map(|c| if wide(c) { 2 } else { 1 }).sum()
+    text.chars().map(cells).sum()
 }
 
 /// Breaks a text into lines of at most `width` columns; a word or command that is wider gets a line of its own.
@@ -39,7 +41,7 @@ pub fn fold(text: &str, width: usize) -> Vec<&str> {
         let mut used = 0;
         let mut chars = rest.char_indices();
         let overflow = chars.find(|(_, c)| {
-            used += if wide(*c) { 2 } else { 1 };
+            used += if is_wide(*c) { 2 } else { 1 };
             used > width.max(2)
         });
         let Some((end, _)) = overflow else { break };
@@ -55,10 +57,10 @@ pub fn fold(text: &str, width: usize) -> Vec<&str> {
 /// Avoids a single Chinese character on the last line.
 fn avoid_orphan(lines: &mut [String]) {
     let [.., before, last] = lines else { return };
-    let movable = |c: char| wide(c) && !CLOSING.contains(c) && !OPENING.contains(c);
+    let movable = |c: char| is_wide(c) && !CLOSING.contains(c) && !OPENING.contains(c);
     let mut end = before.chars().rev();
     if columns(last) <= 4
-        && last.starts_with(wide)
+        && last.starts_with(is_wide)
         && let Some(c) = end.next().filter(|c| movable(*c))
         && end.next().is_some_and(|c| !OPENING.contains(c))
     {
@@ -95,18 +97,12 @@ fn units(text: &str) -> Vec<(bool, String)> {
             _ => units.push((spaced, c.to_string())),
         }
         spaced = false;
-        joins = !wide(c);
-        if wide(c) && !OPENING.contains(c) {
+        joins = !is_wide(c);
+        if is_wide(c) && !OPENING.contains(c) {
             joins = false;
         }
     }
     units
-}
-
-/// East Asian wide and full-width characters (Unicode, annex 11), as far as Chinese and its punctuation go.
-fn wide(c: char) -> bool {
-    matches!(c, '\u{2E80}'..='\u{303E}' | '\u{3041}'..='\u{A4CF}' | '\u{AC00}'..='\u{D7A3}' | '\u{F900}'..='\u{FAFF}'
-        | '\u{FE30}'..='\u{FE6F}' | '\u{FF01}'..='\u{FF60}' | '\u{FFE0}'..='\u{FFE6}' | '\u{1F300}'..='\u{1FAFF}' | '\u{20000}'..='\u{3FFFD}')
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 //! text.
 
 use porthole_base::strings::truncate;
+use porthole_base::width::is_wide;
 use porthole_model::moment::MomentKind;
 use porthole_model::products;
 use porthole_model::records::record;
@@ -35,14 +36,14 @@ fn letter(c: char) -> f32 {
         'f' | 't' | 'r' | '-' | '(' | ')' | '/' => 0.41,
         'm' | 'w' | 'M' | 'W' | '@' | '%' => 0.94,
         'A'..='Z' | '&' | '_' => 0.71,
-        c if (c as u32) < 0x2E80 => 0.61,
-        _ => 1.03,
+        c if is_wide(c) => 1.03,
+        _ => 0.61,
     }
 }
 
 /// Width of a monospaced text in units of its font size.
 pub(crate) fn mono_ems(text: &str) -> f32 {
-    text.chars().map(|c| if (c as u32) < 0x2E80 { 0.61 } else { 1.03 }).sum()
+    text.chars().map(|c| if is_wide(c) { 1.03 } else { 0.61 }).sum()
 }
 
 /// `text`, cut to a width in units of its font size.
@@ -60,7 +61,7 @@ pub fn truncate_to_width(text: &str, room: f32) -> String {
 pub fn wrap(text: &str, room: f32) -> Vec<String> {
     let mut lines = vec![String::new()];
     let mut used = 0.0;
-    for word in text.split_inclusive(|c: char| c == ' ' || (c as u32) >= 0x2E80) {
+    for word in text.split_inclusive(|c: char| c == ' ' || is_wide(c)) {
         let width = ems(word);
         if used > 0.0 && used + width > room {
             lines.push(String::new());

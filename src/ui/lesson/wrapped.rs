@@ -2,6 +2,7 @@
 //! caption, so a caption that does not fit continues on a second line.
 
 use porthole_base::i18n::Lang;
+use porthole_base::width::is_wide;
 use porthole_export::captions::caption_text;
 use porthole_export::svg::chip::{INDENT, fit, fit_name, fitting};
 use porthole_export::svg::parts;
@@ -76,7 +77,7 @@ fn two_lines(words: &str, room: f32, size: f32) -> Vec<String> {
     let fits = |it: &str| ems(it) * size <= room;
     let splits = words.char_indices().skip(1).filter_map(|(at, _)| words.split_at_checked(at));
     let splits: Vec<(&str, &str)> = splits.take_while(|(head, _)| fits(head.trim_end())).collect();
-    let ends_word = |head: &str| head.ends_with(|c: char| matches!(c, ' ' | '-' | '.' | '/') || u32::from(c) >= 0x2E80);
+    let ends_word = |head: &str| head.ends_with(|c: char| matches!(c, ' ' | '-' | '.' | '/') || is_wide(c));
     let between_words = splits.iter().rev().find(|(head, tail)| ends_word(head) && fits(tail));
     let Some((head, tail)) = between_words.or(splits.last()) else { return vec![fit(words, room, size)] };
     vec![head.trim_end_matches([' ', '·']).to_owned(), fit(tail.trim_start_matches([' ', '·']), room, size)]

@@ -10,8 +10,7 @@
 //! The first pane with kubectl's output stays in place. The others go to the end of the text, because they may show a fault too.
 
 use memchr::{memchr2, memmem};
-
-use crate::ingest::repair::width::cells;
+use porthole_base::width::cells;
 
 /// The border between two panes, and its junctions with horizontal borders.
 const BORDERS: [char; 9] = ['│', '|', '┃', '║', '├', '┤', '┼', '┬', '┴'];
