@@ -9,7 +9,6 @@
 
 pub mod bytes;
 pub mod json;
-pub mod needles;
 mod node;
 pub(crate) mod place;
 pub(crate) mod value;

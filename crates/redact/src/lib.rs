@@ -30,6 +30,7 @@ pub mod literals;
 mod loose;
 pub mod masker;
 pub mod masks;
+mod needles;
 pub mod personal;
 mod program;
 pub mod random;

@@ -1,6 +1,6 @@
 //! Programs that take a password in a short flag.
 
-use porthole_base::tree::needles::Needles;
+use crate::needles::Needles;
 
 /// A program and its flags.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ const ALL: [Program; 16] = [
     Program { name: "secretsmanager", flags: &["--secret-string"] },
 ];
 
-const NAMES: Needles = Needles::new(&[
+static NAMES: Needles = Needles::new(&[
     "curl",
     "mysql",
     "mariadb",

@@ -1,9 +1,10 @@
 //! A prefilter for secrets. Nearly every line lacks these trigger words and is skipped at the speed of a substring search.
 
 use memchr::{memchr, memchr2_iter};
-use porthole_base::tree::needles::Needles;
 
-/// A secret is only found on or below a line with one of these words, `@` or `pw`. Each has at least four bytes; case is ignored.
+use crate::needles::Needles;
+
+/// A secret is only found on or below a line with one of these words, `@` or `pw`. Case is ignored.
 #[rustfmt::skip]
 const WORDS: &[&str] = &[
     // Maps of Secrets and ConfigMaps, not `metadata:`, and the heading `Data` of describe.
@@ -43,7 +44,7 @@ const WORDS: &[&str] = &[
     "sk-a", "sk-p", " sk-", "\"sk-", "'sk-", "=sk-", "dop_v", "hvs.", "hvb.", "glsa_", "glc_", "sha256~", "age-s", "shpat",
 ];
 
-const NEEDLES: Needles = Needles::new(WORDS);
+static NEEDLES: Needles = Needles::new(WORDS);
 
 /// Finds the trigger words in a text, in order.
 #[derive(Debug, Default)]
@@ -81,7 +82,7 @@ fn at_sign(text: &[u8], from: usize) -> Option<usize> {
     Some(from + memchr(b'@', text.get(from..)?)?)
 }
 
-/// Finds a word that ends in `pw` or `pwd`; both are too short for [`Needles`].
+/// Finds a word that ends in `pw` or `pwd`.
 fn pw(text: &[u8], from: usize) -> Option<usize> {
     memchr2_iter(b'w', b'W', text.get(from..)?).map(|at| from + at).find(|at| {
         let end = at + 1 + usize::from(matches!(text.get(at + 1), Some(b'd' | b'D')));
