@@ -1,14 +1,13 @@
 //! A cache of the input lines that the worker has sent.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
-
-use porthole_base::order::Map;
 
 /// Lines by source and 1-based number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lines {
     /// A sorted vector, because the state is cloned for every message.
-    by_place: Map<(u32, u32), Rc<str>>,
+    by_place: BTreeMap<(u32, u32), Rc<str>>,
 }
 
 /// The cache is cleared beyond this size, which is enough for a long scroll.

@@ -1,10 +1,9 @@
 //! The map never lies. Five rules hold on every level, for the gallery, the test corpus, every fixture of a rule and every recording of the
 //! lab, and for every single failure in what-if.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
-use porthole_base::order::Map;
 use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_explain::whatif::failure::{Failure, What};
 use porthole_explain::whatif::{Fate, course};
@@ -334,7 +333,7 @@ fn nothing_that_a_simulation_stops_is_green() {
             let objects = std::iter::once(ObjectRef::node(node.as_str())).chain(course.affected.iter().cloned()).collect();
             let request = DiagramRequest { objects, ..on_a_laptop(None) };
             let drawn = draw(report, &request);
-            let mut of = Map::new();
+            let mut of = BTreeMap::new();
             for moment in &course.moments {
                 for (id, fate) in &moment.touched {
                     of.insert(id.clone(), *fate);

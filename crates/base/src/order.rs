@@ -1,15 +1,14 @@
-//! Maps and sets stored as sorted vectors, and sorting helpers.
+//! Sorting helpers, and the model's map.
 //!
-//! Unlike `BTreeMap` and `BTreeSet`, they give access by position.
+//! The model keeps its objects and their fields in sorted vectors: its indices refer to objects by position, and each pod has several small
+//! maps, for which a `BTreeMap` would reserve eleven entries. Everywhere else, use the standard library.
 
 use std::cmp::Ordering;
 
 pub use crate::order::map::{Entries, Entry, Map};
-pub use crate::order::set::Set;
 pub use crate::order::shared_sort::SharedSort;
 
 mod map;
-mod set;
 mod shared_sort;
 
 /// The first 16 bytes as a sort key. It decides most comparisons without a cache miss on the string itself.
@@ -36,11 +35,6 @@ pub fn equal_range<T>(sorted: &[T], place: impl Fn(&T) -> Ordering) -> &[T] {
     }
     let near = rest.get(..bound).unwrap_or(rest);
     near.get(..near.partition_point(|it| place(it).is_eq())).unwrap_or_default()
-}
-
-/// Collects items into a [`Set`].
-pub fn set<T: Ord>(items: impl IntoIterator<Item = T>) -> Set<T> {
-    items.into_iter().collect()
 }
 
 #[cfg(test)]
@@ -75,11 +69,9 @@ mod tests {
         fn sorts_like_the_standard_library_and_stably(items in proptest::collection::vec((0u8..9, any::<u16>()), 0..60)) {
             let mut expected = items.clone();
             expected.sort_by_key(|it| it.0);
-            let mut shared = items.clone();
+            let mut shared = items;
             shared.order_by_key(|item| item.0);
             prop_assert_eq!(shared, expected);
-            let set: Vec<_> = set(items.clone()).into_iter().collect();
-            prop_assert_eq!(set, items.into_iter().collect::<std::collections::BTreeSet<_>>().into_iter().collect::<Vec<_>>());
         }
     }
 }

@@ -4,8 +4,8 @@ mod paste;
 mod usage;
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
-use porthole_base::order::Set;
 use porthole_model::component::Role;
 use porthole_model::graph::Relation;
 use porthole_model::health::Health;
@@ -71,8 +71,9 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
         let is_own = |caller: &ObjectRef| graph.services_of(caller).any(|it| it == service);
         graph.references_to(service).any(|it| it.relation == Relation::Routes || it.relation.is_call() && !is_own(&it.from))
     };
-    let mostly_failing: Set<&ObjectRef> = outages.iter().filter(|outage| outage.have_most_failed()).map(|outage| outage.subject).collect();
-    let all_failing: Set<&ObjectRef> =
+    let mostly_failing: BTreeSet<&ObjectRef> =
+        outages.iter().filter(|outage| outage.have_most_failed()).map(|outage| outage.subject).collect();
+    let all_failing: BTreeSet<&ObjectRef> =
         outages.iter().filter(|outage| outage.have_all_failed(cluster)).map(|outage| outage.subject).collect();
     let has_critical_root =
         cascades.iter().filter_map(|cascade| candidates.get(cascade.root)).any(|root| root.severity == Severity::Critical);
@@ -90,7 +91,8 @@ pub(super) fn raise_outages(cluster: &Cluster, outages: &[Outage<'_>], candidate
                     || usage.loss(&member.subject) >= Loss::Entry)
         });
         let has_failed_call = members.clone().any(|member| member.call.is_some());
-        let services: Set<&ObjectRef> = members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
+        let services: BTreeSet<&ObjectRef> =
+            members.flat_map(Candidate::objects).flat_map(|id| graph.services_behind(cluster, id)).collect();
         let is_down = |service: &ObjectRef| graph.is_down(cluster, service) || (has_failed_call && graph.has_no_pods(cluster, service));
         let is_outage = fails_users || services.iter().any(|it| is_down(it) && is_used(it));
         if let Some(root) = candidates
@@ -203,7 +205,7 @@ fn is_about_cluster(candidate: &Candidate) -> bool {
 }
 
 /// The pods that are down if these objects are at fault: the unready pods among them, and all pods of a lost node.
-pub(super) fn pods_down<'a, 'b>(cluster: &'a Cluster, objects: impl Iterator<Item = &'b ObjectRef>) -> Set<&'a ObjectRef> {
+pub(super) fn pods_down<'a, 'b>(cluster: &'a Cluster, objects: impl Iterator<Item = &'b ObjectRef>) -> BTreeSet<&'a ObjectRef> {
     let mut down: Vec<&ObjectRef> = Vec::new();
     for object in objects {
         match &object.kind {

@@ -32,7 +32,7 @@ mod wires;
 
 use std::collections::BTreeSet;
 
-use porthole_base::order::{Set, SharedSort};
+use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -169,7 +169,7 @@ pub struct DiagramCache {
 
 /// What takes a pass over all pods or nodes, and does not depend on the request.
 struct Survey {
-    node_names: Set<String>,
+    node_names: BTreeSet<String>,
     /// The nodes of the control plane and the others, each in natural order.
     members: Vec<ObjectCard>,
     workers: Vec<ObjectCard>,

@@ -1,6 +1,8 @@
 //! A node. Fields that the text does not show are empty.
 
-use porthole_base::order::{Map, Set};
+use std::collections::BTreeSet;
+
+use porthole_base::order::Map;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Stamp;
 
@@ -15,7 +17,7 @@ pub struct Node {
     /// The STATUS cell, such as `Ready,SchedulingDisabled`.
     pub status: Option<Seen<String>>,
     /// Roles without `<none>`.
-    pub roles: Set<String>,
+    pub roles: BTreeSet<String>,
     /// The line with the roles; `None` if no text shows them.
     pub roles_seen: Option<Span>,
     /// Age at the time of the output, in seconds.
@@ -52,7 +54,7 @@ impl Node {
         Self {
             id: ObjectRef::node(name),
             status: None,
-            roles: Set::default(),
+            roles: BTreeSet::default(),
             roles_seen: None,
             age_secs: None,
             created: None,

@@ -1,8 +1,9 @@
 //! The catalogue of products, from the folder `components`, with indices that are built on first use.
 
+use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use porthole_base::order::{self, Map};
+use porthole_base::order;
 
 use crate::component::{Placement, Role};
 use crate::product::Product;
@@ -34,24 +35,24 @@ impl Row {
 /// The products with indices. Every pod is looked up and nothing is inserted later, so the indices are sorted vectors.
 struct Catalogue {
     products: Vec<Product>,
-    ids: Map<&'static str, usize>,
-    prefixes: Map<&'static str, usize>,
-    namespaces: Map<&'static str, usize>,
-    images: Map<&'static str, usize>,
+    ids: BTreeMap<&'static str, usize>,
+    prefixes: BTreeMap<&'static str, usize>,
+    namespaces: BTreeMap<&'static str, usize>,
+    images: BTreeMap<&'static str, usize>,
     /// The prefixes by their first word, which rules out most pods. Each comes before those that it extends.
-    by_first_word: Map<u128, Vec<(&'static str, usize)>>,
+    by_first_word: BTreeMap<u128, Vec<(&'static str, usize)>>,
 }
 
 fn catalogue() -> &'static Catalogue {
     CATALOGUE.get_or_init(|| {
         let products: Vec<Product> = ROWS.iter().map(Row::product).collect();
-        let index = |signs: fn(&Product) -> &[&'static str]| -> Map<&'static str, usize> {
+        let index = |signs: fn(&Product) -> &[&'static str]| -> BTreeMap<&'static str, usize> {
             products.iter().enumerate().flat_map(|(at, product)| signs(product).iter().map(move |sign| (*sign, at))).collect()
         };
         let (prefixes, namespaces) = (index(|it| &it.prefixes), index(|it| &it.namespaces));
-        let mut by_first_word = Map::new();
+        let mut by_first_word = BTreeMap::<_, Vec<_>>::new();
         for (prefix, at) in prefixes.iter().rev() {
-            by_first_word.slot(first_word(prefix), Vec::new).push((*prefix, *at));
+            by_first_word.entry(first_word(prefix)).or_default().push((*prefix, *at));
         }
         // The first product with a prefix wins.
         let running = products.iter().enumerate().rev().filter(|(_, it)| it.placement != Placement::Static);

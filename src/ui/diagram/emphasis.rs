@@ -1,8 +1,8 @@
 //! What the diagram highlights: the parts of the open incident, or the results of a search.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use porthole_base::order::Set;
 use porthole_export::picture::chain::Step;
 use porthole_export::picture::changes::Marks;
 use porthole_layout::scene::{Edge, Health, Scene};
@@ -15,7 +15,7 @@ pub struct Emphasis {
     /// The parts of the open incident.
     pub highlighted: Vec<PartId>,
     /// The objects to highlight, usually search results.
-    pub found: Option<Rc<Set<ObjectRef>>>,
+    pub found: Option<Rc<BTreeSet<ObjectRef>>>,
     /// Whether a search is active. A search without results dims everything.
     pub searched: bool,
     /// The steps of the open incident, cause first.

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use porthole_base::kind::Kind;
-use porthole_base::order::Set;
 use porthole_base::span::Span;
 use porthole_diagnose::result::finding::Finding;
 use porthole_diagnose::result::incident::{Effect, Incident};
@@ -99,7 +98,7 @@ impl Analysis {
     }
 
     /// The objects of all findings of an incident.
-    pub fn objects_of_incident(&self, incident: usize) -> Set<ObjectRef> {
+    pub fn objects_of_incident(&self, incident: usize) -> BTreeSet<ObjectRef> {
         let incident = self.brief.diagnosis.incidents.get(incident);
         incident.into_iter().flat_map(Incident::findings).filter_map(|at| self.finding(at)).flat_map(|it| it.objects()).cloned().collect()
     }

@@ -1,8 +1,8 @@
 //! Details of a result that are fetched from the worker only when the page shows them.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use porthole_base::order::Set;
 use porthole_explain::explanation::Explanation;
 use porthole_explain::incident::Group;
 use porthole_explain::whatif::Course;
@@ -45,7 +45,7 @@ pub struct Answers {
     /// The same scene without states, if it arrived during the homework.
     pub quiet_diagram: Option<Sheet>,
     /// The search results, with their query.
-    pub found: Option<(String, Rc<Set<ObjectRef>>)>,
+    pub found: Option<(String, Rc<BTreeSet<ObjectRef>>)>,
     /// Rows of the table.
     pub rows: Option<(RowsRequest, Rc<Rows>)>,
     /// A drill made from this cluster, with the choices for it.
@@ -110,7 +110,7 @@ impl AppState {
     }
 
     /// The search results; `None` without a query, or until the first results arrive.
-    pub fn found(&self) -> Option<Rc<Set<ObjectRef>>> {
+    pub fn found(&self) -> Option<Rc<BTreeSet<ObjectRef>>> {
         self.query()?;
         self.told.found.as_ref().map(|(_, found)| found.clone())
     }

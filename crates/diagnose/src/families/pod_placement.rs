@@ -1,8 +1,7 @@
 //! The node of each pod: from its row, or from the name of a static pod.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use porthole_base::order::Map;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Placement;
 use porthole_model::pod::Pod;
@@ -13,7 +12,7 @@ use crate::read::scheduler::is_unscheduled;
 #[derive(Debug)]
 pub struct Placing<'a> {
     /// Static pods whose names end with that of a node, by node.
-    pub(crate) by_name: Map<&'a str, Vec<&'a Pod>>,
+    pub(crate) by_name: BTreeMap<&'a str, Vec<&'a Pod>>,
     /// Pods that wait for a node.
     pub waiting: Vec<&'a Pod>,
     /// Pods on an unknown node.
@@ -24,10 +23,10 @@ pub struct Placing<'a> {
 pub fn place_pods(cluster: &Cluster) -> Placing<'_> {
     let members = cluster.topology.control_plane.iter().map(|it| &it.node);
     let all: BTreeSet<&str> = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str).collect();
-    let mut placing = Placing { by_name: Map::new(), waiting: Vec::new(), unplaced: Vec::new() };
+    let mut placing = Placing { by_name: BTreeMap::new(), waiting: Vec::new(), unplaced: Vec::new() };
     for pod in cluster.pods.values().filter(|it| it.node.is_none()) {
         match static_node(pod, &all) {
-            Some(name) => placing.by_name.slot(name, Vec::new).push(pod),
+            Some(name) => placing.by_name.entry(name).or_default().push(pod),
             None if is_unscheduled(pod) && pod.status.is_some() => placing.waiting.push(pod),
             None => placing.unplaced.push(pod),
         }

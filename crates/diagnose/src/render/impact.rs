@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
-use porthole_base::order::Set;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::cluster::Cluster;
@@ -121,7 +120,7 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], 
 }
 
 /// What the cluster loses with an add-on that has no ready pod. The rules for the control plane, DNS and the pod network say that themselves.
-fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &Set<&ObjectRef>) -> Option<Phrase> {
+fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
     let pod = workload.pods.first()?;
     let role = pod.component.as_ref()?.role;
     if role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy) || !workload.ready(down).is_empty() {
@@ -165,7 +164,7 @@ fn is_system(namespace: &str) -> bool {
     namespace.starts_with("kube-") || namespace.starts_with("openshift-")
 }
 
-fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phrase {
+fn summary(cluster: &Cluster, workloads: usize, down: &BTreeSet<&ObjectRef>) -> Phrase {
     let mut by_namespace: BTreeMap<&str, usize> = BTreeMap::new();
     for pod in down {
         *by_namespace.entry(pod.namespace.as_deref().unwrap_or("?")).or_default() += 1;
@@ -228,7 +227,7 @@ fn namespace_counts(counts: &[(&str, usize)]) -> Phrase {
 }
 
 /// Workloads without a ready pod first. Those with one ready pod are at risk.
-fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statement> {
+fn of_workloads(workloads: &[Serving<'_>], down: &BTreeSet<&ObjectRef>) -> Vec<Statement> {
     let mut all = Vec::new();
     // The summary covers workloads with a single pod.
     let several = workloads.iter().filter(|it| it.pods.len() > 1).map(|it| (it, it.ready(down)));
@@ -280,7 +279,7 @@ fn ready_nodes(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
 }
 
 /// A statement that all other pods are ready, if that is true.
-fn other_pods(cluster: &Cluster, replicas: &Replicas<'_>, down: &Set<&ObjectRef>) -> Option<Statement> {
+fn other_pods(cluster: &Cluster, replicas: &Replicas<'_>, down: &BTreeSet<&ObjectRef>) -> Option<Statement> {
     let unready = down.iter().filter(|id| cluster.pods.get(id).is_some_and(|pod| cluster.is_serving(pod) != Some(true))).count();
     let ended = || cluster.noteworthy_pods().filter(|pod| pod.is_over() && !down.contains(&&pod.id));
     let rest = || cluster.pods.len().saturating_sub(down.len() + ended().count());

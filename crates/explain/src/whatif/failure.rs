@@ -1,8 +1,9 @@
 //! The failures that can be simulated, and their syntax: `node worker-2`, `drain worker-2`, `zone a`, `etcd master-1`, `dns`.
 
+use std::collections::BTreeSet;
+
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
-use porthole_base::order::{self, Set};
 use porthole_base::phrase;
 use porthole_model::cluster::Cluster;
 use porthole_model::node_group;
@@ -163,14 +164,14 @@ pub fn question(failures: &[Failure]) -> Phrase {
 }
 
 /// The names of all nodes that the text shows.
-pub(crate) fn node_names(cluster: &Cluster) -> Set<&str> {
+pub(crate) fn node_names(cluster: &Cluster) -> BTreeSet<&str> {
     let members = cluster.topology.control_plane.iter().map(|it| &it.node);
-    order::set(cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str))
+    BTreeSet::from_iter(cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str))
 }
 
 /// The names of all zones that the text shows.
-pub(crate) fn zone_names(cluster: &Cluster) -> Set<String> {
-    order::set(cluster.nodes.values().filter_map(|node| node_group::value(node, "zone")))
+pub(crate) fn zone_names(cluster: &Cluster) -> BTreeSet<String> {
+    BTreeSet::from_iter(cluster.nodes.values().filter_map(|node| node_group::value(node, "zone")))
 }
 
 /// Parses a comma-separated list of failures and checks them against the cluster. `Err` holds a message for the user.

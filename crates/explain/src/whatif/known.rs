@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
-use porthole_base::order::Set;
 use porthole_model::cluster::Cluster;
 use porthole_model::node::Node;
 use porthole_model::pod::Pod;
@@ -26,7 +25,7 @@ pub struct Known<'a> {
     pub(crate) zones: Zones,
     pub(crate) times: Times,
     /// The names of its nodes.
-    pub(crate) nodes: Set<&'a str>,
+    pub(crate) nodes: BTreeSet<&'a str>,
     /// The nodes that are reserved for the control plane.
     pub(crate) closed: BTreeSet<&'a str>,
     /// The schedulable nodes.
@@ -81,7 +80,7 @@ impl Spot<'_> {
 }
 
 /// The schedulable nodes and their free capacity.
-fn spots<'a>(cluster: &'a Cluster, nodes: &Set<&'a str>, lists_pods: bool) -> Vec<Spot<'a>> {
+fn spots<'a>(cluster: &'a Cluster, nodes: &BTreeSet<&'a str>, lists_pods: bool) -> Vec<Spot<'a>> {
     let spot = |name: &&'a str| {
         let node = cluster.nodes.get(*name);
         let ready = node.is_none_or(|it| takes_pods(it) && it.answers());

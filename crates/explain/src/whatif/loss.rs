@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
-use porthole_base::order::Set;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_diagnose::command::command;
@@ -49,7 +48,7 @@ pub(crate) fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let nodes: Vec<&str> = lost.iter().copied().collect();
     let left = left(s.known, &nodes, &mut room);
     let counts = |it: &Left<'_>| it.end != End::Bound && controller(s.known.cluster, it.pod) != Controller::Job;
-    let ids: Set<&ObjectRef> = left.iter().filter(|it| counts(it)).map(|it| &it.pod.id).collect();
+    let ids: BTreeSet<&ObjectRef> = left.iter().filter(|it| counts(it)).map(|it| &it.pod.id).collect();
     let mut by_workload: BTreeMap<WorkloadId<'_>, Vec<&Left<'_>>> = BTreeMap::new();
     for it in &left {
         by_workload.entry(WorkloadId::of_replica(it.pod)).or_default().push(it);
@@ -72,7 +71,7 @@ pub(crate) fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     }
     gone.order_by_key(|it| it.tier);
     let down: Vec<Workload<'a>> = gone.iter().cloned().chain(pod::down(s)).collect();
-    let stopped: Set<&ObjectRef> = left.iter().map(|it| it.pod).chain(pod::stopped(s)).map(|it| &it.id).collect();
+    let stopped: BTreeSet<&ObjectRef> = left.iter().map(|it| it.pod).chain(pod::stopped(s)).map(|it| &it.id).collect();
     let impact = impact(s.known.cluster, &down, &stopped);
     Lost { left, gone, kept, impact, eviction_limit, gaps: room.gaps }
 }

@@ -1,7 +1,8 @@
 //! Describes the failure of a single pod: whether other replicas take over, and what depends on it.
 
+use std::collections::BTreeSet;
+
 use porthole_base::i18n::Phrase;
-use porthole_base::order;
 use porthole_base::phrase;
 use porthole_model::component::{Placement, Role};
 use porthole_model::object_ref::ObjectRef;
@@ -31,7 +32,7 @@ fn is_of_node(pod: &Pod) -> bool {
 
 /// The pod's workload, and the number of its other ready pods.
 fn others<'a>(known: &Known<'a>, pod: &'a Pod) -> Option<(Serving<'a>, usize)> {
-    let stopped = order::set([&pod.id]);
+    let stopped = BTreeSet::from_iter([&pod.id]);
     let workload = known.replicas.workloads_of(&stopped).into_iter().next()?;
     let ready = workload.ready(&stopped).len() + ready_siblings(known.cluster, &workload, &stopped);
     Some((workload, ready))

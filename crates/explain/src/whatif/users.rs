@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
-use porthole_base::order::Set;
 use porthole_base::phrase;
 use porthole_diagnose::families::hanging::of_stateful_set;
 use porthole_model::cluster::Cluster;
@@ -86,7 +85,7 @@ pub(crate) struct Impact {
 }
 
 /// What users lose while the `stopped` pods, and with them the workloads in `down`, do not answer.
-pub(crate) fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef>) -> Impact {
+pub(crate) fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &BTreeSet<&ObjectRef>) -> Impact {
     let graph = &cluster.graph;
     let serves = |pod: &Pod| pod.is_ready() == Some(true) && !stopped.contains(&&pod.id);
     let needed: Vec<&Pod> = down.iter().filter(|it| it.tier != Tier::AddOn).filter_map(|it| it.pod).collect();
@@ -134,7 +133,7 @@ pub(crate) fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&Ob
 }
 
 /// Counts the other ready pods of a StatefulSet that is recognised only by its pods' names.
-pub(crate) fn ready_siblings(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
+pub(crate) fn ready_siblings(cluster: &Cluster, workload: &Serving<'_>, lost: &BTreeSet<&ObjectRef>) -> usize {
     let Some(pod) = workload.pods.first().filter(|pod| pod.owner.is_none() && of_stateful_set(pod)) else { return 0 };
     let base = |it: &Pod| it.id.name.rsplit_once('-').map(|(base, _)| base.to_owned());
     let own = base(pod);

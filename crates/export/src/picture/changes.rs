@@ -130,8 +130,9 @@ fn words(trend: Trend, fate: ObjectChange, count: usize) -> Phrase {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeMap;
+
     use porthole_base::i18n::Lang;
-    use porthole_base::order::Map;
     use porthole_layout::canvas::Canvas;
     use porthole_layout::card::Card;
     use porthole_layout::geometry::Rect;
@@ -186,7 +187,7 @@ mod tests {
         canvas.add(None, Rect::default(), Shape::Chip, &Card { objects: vec![pod.clone()], ..Card::new(id, Vec::new()) });
         let scene = canvas.finish();
         let is_ahead = |fate: Fate| {
-            let mut of = Map::new();
+            let mut of = BTreeMap::new();
             of.insert(pod.clone(), fate);
             Marks::of_fates(Fates::new(of, false)).is_ahead(&scene.parts[0])
         };

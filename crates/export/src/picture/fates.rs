@@ -1,10 +1,9 @@
 //! The effects of a simulated failure on the parts of a scene.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
-use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::text;
@@ -20,9 +19,9 @@ use crate::picture::mark::Mark;
 /// The fate of each affected object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fates {
-    of: Map<ObjectRef, Fate>,
+    of: BTreeMap<ObjectRef, Fate>,
     /// Number of pods that each node has received.
-    arrivals: Map<ObjectRef, usize>,
+    arrivals: BTreeMap<ObjectRef, usize>,
     /// Whether a whole node is lost.
     of_nodes: bool,
     /// Whether the cluster no longer accepts writes.
@@ -35,18 +34,18 @@ pub struct Fates {
 
 impl Fates {
     /// `of` holds the fates up to the current moment.
-    pub fn new(of: Map<ObjectRef, Fate>, halted: bool) -> Self {
+    pub fn new(of: BTreeMap<ObjectRef, Fate>, halted: bool) -> Self {
         let of_nodes = of.iter().any(|(id, fate)| id.kind == Kind::Node && is_lost(*fate));
         Self { of, of_nodes, halted, ..Self::default() }
     }
 
     /// The fates once some moments of a course have begun.
     pub fn after(course: &Course, moments: usize) -> Self {
-        let (mut fates, mut arrivals) = (Map::new(), Map::new());
+        let (mut fates, mut arrivals) = (BTreeMap::new(), BTreeMap::new());
         for (id, fate) in course.moments.iter().take(moments).flat_map(|moment| &moment.touched) {
             fates.insert(id.clone(), *fate);
             if *fate == Fate::Gets {
-                *arrivals.slot(id.clone(), || 0) += 1;
+                *arrivals.entry(id.clone()).or_default() += 1;
             }
         }
         let fates = Self::new(fates, course.loss.grave == 3).with_arrivals(arrivals).with_affected(&course.affected);
@@ -55,7 +54,7 @@ impl Fates {
 
     /// Adds the number of pods that each node has received.
     #[must_use]
-    pub(crate) fn with_arrivals(self, arrivals: Map<ObjectRef, usize>) -> Self {
+    pub(crate) fn with_arrivals(self, arrivals: BTreeMap<ObjectRef, usize>) -> Self {
         Self { arrivals, ..self }
     }
 
@@ -216,7 +215,7 @@ mod tests {
         let web = ObjectRef::namespaced(Kind::Deployment, "shop", "web");
         let pod = |name: &str| ObjectRef::pod(Some("shop"), name);
         let after = |fate: Fate, pods: &[&str]| {
-            let mut of = Map::new();
+            let mut of = BTreeMap::new();
             of.insert(ObjectRef::node("a"), Fate::Stopped);
             for name in pods {
                 of.insert(pod(name), fate);
@@ -230,7 +229,7 @@ mod tests {
 
     #[test]
     fn an_agent_is_off_with_its_node() {
-        let mut of = Map::new();
+        let mut of = BTreeMap::new();
         of.insert(ObjectRef::node("a"), Fate::Stopped);
         let (fates, pods) = (Fates::new(of, false), ["proxy-1", "proxy-2"].map(|name| ObjectRef::pod(Some("kube-system"), name)));
         for (node, is_off) in [("a", true), ("b", false)] {
@@ -241,7 +240,7 @@ mod tests {
 
     #[test]
     fn a_node_shows_how_many_pods_it_receives() {
-        let (mut of, mut arrivals) = (Map::new(), Map::new());
+        let (mut of, mut arrivals) = (BTreeMap::new(), BTreeMap::new());
         of.insert(ObjectRef::node("b"), Fate::Gets);
         arrivals.insert(ObjectRef::node("b"), 3);
         let fates = Fates::new(of, false).with_arrivals(arrivals);

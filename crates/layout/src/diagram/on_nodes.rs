@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
-use porthole_base::order::{Set, SharedSort};
+use porthole_base::order::SharedSort;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::{Placement, Role};
 use porthole_model::identity::WorkloadId;
@@ -36,7 +36,7 @@ pub(super) struct OnNodes<'a> {
 }
 
 /// The node of a pod: from its row, else, for a static pod, from the end of its name.
-pub(crate) fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
+pub(crate) fn node_of(pod: &Pod, names: &BTreeSet<String>) -> Option<String> {
     if pod.node.is_some() {
         return pod.node_name().map(str::to_owned);
     }

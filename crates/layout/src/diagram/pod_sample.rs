@@ -1,6 +1,8 @@
 //! A few nodes with some of their pods and no states, where a request has [`PartId::pods_on_nodes`].
 
-use porthole_base::order::{Set, SharedSort};
+use std::collections::BTreeSet;
+
+use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::cluster::Cluster;
 use porthole_model::part::PartId;
@@ -34,7 +36,7 @@ fn example(name: &str, caption: Caption) -> Card {
 }
 
 impl PodSample {
-    pub(crate) fn new(cluster: &Cluster, node_names: &Set<String>) -> Self {
+    pub(crate) fn new(cluster: &Cluster, node_names: &BTreeSet<String>) -> Self {
         let mut names: Vec<&String> = cluster.nodes.keys().collect();
         names.order_by_key(|name| cluster.pods_on(name).next().is_none());
         let mut nodes = Vec::new();

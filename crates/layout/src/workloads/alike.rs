@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use porthole_base::kind::Kind;
-use porthole_base::order::Map;
 use porthole_model::identity::without_ids;
 
 use crate::scene::Drawn;
@@ -29,17 +28,17 @@ pub(super) fn join(drafts: Drafts<'_>) -> Drafts<'_> {
     let mut joined = Drafts::new();
     for (key, draft) in drafts {
         let Some(pattern) = pattern_of(&draft).filter(|pattern| counts.contains_key(pattern)) else {
-            joined.slot(key, || draft);
+            joined.entry(key).or_insert(draft);
             continue;
         };
-        let all = joined.slot((rank(None), pattern.clone(), None), || Draft {
+        let all = joined.entry((rank(None), pattern.clone(), None)).or_insert_with(|| Draft {
             place: Place::top(None, &pattern, Drawn::Inferred),
             listed: None,
             direct: Vec::new(),
-            sets: Map::new(),
+            sets: BTreeMap::new(),
         });
         if draft.listed.is_some() {
-            all.sets.slot((Kind::Job, draft.place.name), || Between { listed: draft.listed, pods: draft.direct });
+            all.sets.entry((Kind::Job, draft.place.name)).or_insert_with(|| Between { listed: draft.listed, pods: draft.direct });
         } else {
             all.direct.extend(draft.direct);
         }

@@ -1,9 +1,8 @@
 //! Assigns pods and listed objects to workloads, by namespace, in one pass over the pods.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
-use porthole_base::order::Map;
 use porthole_model::cluster::Other;
 use porthole_model::identity::are_siblings;
 use porthole_model::object_ref::ObjectRef;
@@ -25,7 +24,7 @@ pub(crate) struct Draft<'a> {
     /// Pods that it owns directly.
     pub direct: Vec<&'a Pod>,
     /// Pods grouped by the ReplicaSet or Job between them and the workload.
-    pub sets: Map<(Kind, String), Between<'a>>,
+    pub sets: BTreeMap<(Kind, String), Between<'a>>,
 }
 
 /// A ReplicaSet or Job.
@@ -38,7 +37,7 @@ pub(crate) struct Between<'a> {
 }
 
 /// The workloads of a namespace, sorted by kind, then by name.
-pub(crate) type Drafts<'a> = Map<(u8, String, Option<Kind>), Draft<'a>>;
+pub(crate) type Drafts<'a> = BTreeMap<(u8, String, Option<Kind>), Draft<'a>>;
 
 /// One namespace at a time, so that its pods are still in the processor's cache when the caller reads them.
 pub(crate) fn gather_each<'a>(report: &'a Ranked<'a>) -> impl Iterator<Item = (&'a str, Drafts<'a>)> {
@@ -90,9 +89,9 @@ pub(crate) fn gather_in<'a>(report: &'a Ranked<'a>, namespace: &str) -> Drafts<'
 
 fn slot<'a, 'b>(report: &'a Ranked<'a>, drafts: &'b mut Drafts<'a>, namespace: Option<&'a str>, place: Place) -> &'b mut Draft<'a> {
     let key = (rank(place.kind.as_ref()), place.name.clone(), place.kind.clone());
-    drafts.slot(key, || {
+    drafts.entry(key).or_insert_with(|| {
         let listed = place.kind.clone().and_then(|kind| report.cluster.others.get(&object_ref(kind, namespace, &place.name)));
-        Draft { place, listed, direct: Vec::new(), sets: Map::new() }
+        Draft { place, listed, direct: Vec::new(), sets: BTreeMap::new() }
     })
 }
 
@@ -103,7 +102,7 @@ fn between_slot<'a, 'b>(
     key: (Kind, String),
 ) -> &'b mut Between<'a> {
     let listed = report.cluster.others.get(&object_ref(key.0.clone(), namespace, &key.1));
-    draft.sets.slot(key, || Between { listed, pods: Vec::new() })
+    draft.sets.entry(key).or_insert_with(|| Between { listed, pods: Vec::new() })
 }
 
 /// The order of kinds in a namespace: long-running workloads first, then jobs.

@@ -1,6 +1,7 @@
 //! A row of `kubectl get nodes` → node.
 
-use porthole_base::order;
+use std::collections::BTreeSet;
+
 use porthole_base::span::Seen;
 use porthole_base::time::parse_age;
 use porthole_read::parse::record::{NODE_CONDITIONS, Row};
@@ -26,7 +27,7 @@ pub(super) fn read(node: &mut Node, row: Row<'_>) {
     keep(&mut node.kernel, "KERNEL-VERSION");
     keep(&mut node.runtime, "CONTAINER-RUNTIME");
     if row.has("ROLES") {
-        node.roles = row.cell("ROLES").map_or_default(|roles| order::set(roles.split(',').map(str::to_owned)));
+        node.roles = row.cell("ROLES").map_or_default(|roles| BTreeSet::from_iter(roles.split(',').map(str::to_owned)));
         node.roles_seen = Some(row.span);
     }
     if let Some(age) = row.cell("AGE").and_then(parse_age) {

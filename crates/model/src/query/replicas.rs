@@ -1,10 +1,9 @@
 //! The pods of each workload and Service, looked up by one of them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
-use porthole_base::order::{Map, Set};
 
 use crate::cluster::Cluster;
 use crate::identity::WorkloadId;
@@ -33,7 +32,7 @@ pub fn pods_behind<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<&'a Pod
 }
 
 /// The pods that should run, by namespace and workload.
-type Workloads<'a> = Map<WorkloadId<'a>, Vec<&'a Pod>>;
+type Workloads<'a> = BTreeMap<WorkloadId<'a>, Vec<&'a Pod>>;
 
 /// The pods of a cluster by workload and Service.
 pub struct Replicas<'a> {
@@ -41,7 +40,7 @@ pub struct Replicas<'a> {
     /// All workloads, if most of them will be asked for.
     workloads: Option<Workloads<'a>>,
     services: Vec<Serving<'a>>,
-    services_of: Map<&'a ObjectRef, Vec<usize>>,
+    services_of: BTreeMap<&'a ObjectRef, Vec<usize>>,
     /// How many pods should run but are not ready, or are on a silent node.
     pub unready: usize,
 }
@@ -57,7 +56,7 @@ pub struct Serving<'a> {
 
 impl<'a> Serving<'a> {
     /// The ready pods, without those that are `down`.
-    pub fn ready(&self, down: &Set<&ObjectRef>) -> Vec<&'a Pod> {
+    pub fn ready(&self, down: &BTreeSet<&ObjectRef>) -> Vec<&'a Pod> {
         self.pods.iter().copied().filter(|pod| self.cluster.is_serving(pod) == Some(true) && !down.contains(&&pod.id)).collect()
     }
 }
@@ -65,7 +64,7 @@ impl<'a> Serving<'a> {
 impl<'a> Replicas<'a> {
     /// Finds the pods of all Services. Those of a workload are found on demand: an incident touches few in a large cluster.
     pub fn new(cluster: &'a Cluster) -> Self {
-        let mut res = Self { cluster, workloads: None, services: Vec::new(), services_of: Map::new(), unready: 0 };
+        let mut res = Self { cluster, workloads: None, services: Vec::new(), services_of: BTreeMap::new(), unready: 0 };
         let lost = cluster.nodes.values().filter(|node| cluster.is_lost(node)).flat_map(|node| cluster.pods_on(&node.id.name));
         let unready = cluster.noteworthy_pods().chain(lost).filter(|pod| !pod.is_over() && cluster.is_serving(pod) != Some(true));
         res.unready = unready.map(|pod| &pod.id).collect::<BTreeSet<_>>().len();
@@ -77,7 +76,7 @@ impl<'a> Replicas<'a> {
         }
         pairs.order();
         for (pod, service) in pairs {
-            res.services_of.slot(pod, Vec::new).push(service);
+            res.services_of.entry(pod).or_default().push(service);
         }
         res
     }
@@ -86,13 +85,13 @@ impl<'a> Replicas<'a> {
     pub fn index_workloads(&mut self) {
         let mut workloads = Workloads::new();
         for pod in self.cluster.pods.values().filter(|pod| !pod.is_over()) {
-            workloads.slot(WorkloadId::of_replica(pod), Vec::new).push(pod);
+            workloads.entry(WorkloadId::of_replica(pod)).or_default().push(pod);
         }
         self.workloads = Some(workloads);
     }
 
     /// The workloads of some pods.
-    pub fn workloads_of(&self, pods: &Set<&ObjectRef>) -> Vec<Serving<'a>> {
+    pub fn workloads_of(&self, pods: &BTreeSet<&ObjectRef>) -> Vec<Serving<'a>> {
         let keys: BTreeSet<WorkloadId<'a>> = pods.iter().filter_map(|id| self.cluster.pods.get(id)).map(WorkloadId::of_replica).collect();
         keys.into_iter().filter_map(|workload| self.workload(workload)).collect()
     }
@@ -108,7 +107,7 @@ impl<'a> Replicas<'a> {
     }
 
     /// The Services that select any of these pods, if the text shows selectors and labels.
-    pub fn services_of(&self, pods: &Set<&ObjectRef>) -> Vec<&Serving<'a>> {
+    pub fn services_of(&self, pods: &BTreeSet<&ObjectRef>) -> Vec<&Serving<'a>> {
         let at: BTreeSet<usize> = pods.iter().filter_map(|pod| self.services_of.get(*pod)).flatten().copied().collect();
         at.iter().filter_map(|at| self.services.get(*at)).collect()
     }

@@ -1,9 +1,8 @@
 //! The test for a command of the user: it was run again, and printed its sign of success.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::command_line::CommandLine;
-use porthole_base::order::Set;
 use porthole_base::span::Span;
 use porthole_model::log_fact::{DRAIN_DONE, ROLLOUT_DONE, WAIT_DONE};
 use porthole_model::provenance::Origin;
@@ -83,12 +82,12 @@ fn runs_by_command(cluster: &Cluster) -> BTreeMap<Option<String>, Vec<Run<'_>>> 
     errors.extend(cluster.logs.iter().filter(|fact| is_complaint(fact)).map(|fact| fact.last_span));
     errors.extend(cluster.checks.iter().filter(|check| !check.passed).map(|check| check.span));
     let start_of = |line: Span| Some(provenance.origin(line)?.start);
-    let failed: Set<Span> = errors.into_iter().filter_map(start_of).collect();
+    let failed: BTreeSet<Span> = errors.into_iter().filter_map(start_of).collect();
     let unjudged = provenance.unjudged.iter().filter_map(|output| start_of(*output.lines.first()?));
-    let unjudged: Set<Span> = unjudged.collect();
-    let listing: Set<Span> = cluster.scope.listings.iter().filter_map(|list| start_of(list.span)).collect();
+    let unjudged: BTreeSet<Span> = unjudged.collect();
+    let listing: BTreeSet<Span> = cluster.scope.listings.iter().filter_map(|list| start_of(list.span)).collect();
     let last_lines = [ROLLOUT_DONE, DRAIN_DONE, WAIT_DONE].into_iter().flat_map(|signature| cluster.logs_meaning(signature));
-    let finished: Set<Span> = last_lines.filter_map(|line| start_of(line.last_span)).collect();
+    let finished: BTreeSet<Span> = last_lines.filter_map(|line| start_of(line.last_span)).collect();
     let mut runs: BTreeMap<_, Vec<Run<'_>>> = BTreeMap::new();
     for origin in &provenance.origins {
         let command = &origin.typed;

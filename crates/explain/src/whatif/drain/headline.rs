@@ -1,7 +1,8 @@
 //! The outcome of a drain: what users lose, then the verdict.
 
+use std::collections::BTreeSet;
+
 use porthole_base::i18n::Phrase;
-use porthole_base::order::Set;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::object_ref::ObjectRef;
@@ -23,7 +24,7 @@ pub(crate) fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) 
     let evicted = || plan.run.evicted.iter().filter(|it| !is_refused && it.controller != Controller::Job);
     let is_replaced = |it: &Eviction<'_>| matches!(it.to, Some(Ok(_)));
     // A pod that a budget delays keeps serving until an earlier replacement is ready.
-    let ids: Set<&ObjectRef> = evicted().filter(|it| it.delayed_by.is_none()).map(|it| &it.pod.id).collect();
+    let ids: BTreeSet<&ObjectRef> = evicted().filter(|it| it.delayed_by.is_none()).map(|it| &it.pod.id).collect();
     let mut down: Vec<Workload<'_>> = Vec::new();
     for workload in s.known.replicas.workloads_of(&ids) {
         let was_up = workload.pods.iter().any(|it| it.is_ready() != Some(false));

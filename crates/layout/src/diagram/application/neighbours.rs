@@ -154,7 +154,7 @@ fn workload(subject: &Subject<'_>) -> Option<Panel> {
 /// The `ReplicaSets` of a rollout, each with its ready pods and its image.
 fn revisions(subject: &Subject<'_>) -> Vec<Setting> {
     let drafts = gather_in(subject.report, subject.id.namespace.as_deref().unwrap_or_default());
-    let Some((_, draft)) = subject.item.position.and_then(|at| drafts.nth(at)) else { return Vec::new() };
+    let Some(draft) = subject.item.position.and_then(|at| drafts.values().nth(at)) else { return Vec::new() };
 
     let newest = draft.sets.values().filter_map(|set| set.listed.and_then(revision_of)).max();
     let mut all = Vec::new();

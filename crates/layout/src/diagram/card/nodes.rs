@@ -1,7 +1,8 @@
 //! The cards of a node, of its kubelet, and of the control plane's components on it.
 
+use std::collections::BTreeSet;
+
 use porthole_base::kind::Kind;
-use porthole_base::order::Set;
 use porthole_base::text;
 use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::component::Role;
@@ -25,7 +26,7 @@ use crate::scene::{Caption, Drawn, Health, Symbol};
 use crate::site::{Whereabouts, stopped_kubelet};
 
 /// Every node that the text lists, that a pod runs on, or that has a fault.
-pub(in crate::diagram) fn names(report: &Report) -> Set<String> {
+pub(in crate::diagram) fn names(report: &Report) -> BTreeSet<String> {
     let cluster = &report.cluster;
     let of_pods = cluster.on_node.keys();
     let alarms = report.diagnosis.findings.iter().filter(|finding| finding.severity > Severity::Info).map(|finding| &finding.subject);
