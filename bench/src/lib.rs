@@ -64,7 +64,7 @@ pub fn free() {
 fn run(text: &[u8], sink: &mut dyn Sink) {
     let mut from = text;
     let from: &mut dyn Read = &mut from;
-    if let Ok(mut window) = Window::new(SourceId(0), from, None, 0) {
+    if let Ok(mut window) = Window::new(SourceId(0), from, 0) {
         std::hint::black_box(read(&mut window, "bench", &[], sink));
     }
 }

@@ -72,7 +72,7 @@ impl Read for Drip<'_> {
 
 fn blocks(from: &mut dyn Read) -> Option<(Vec<Block>, u64)> {
     let mut sink = Counter::default();
-    let mut window = Window::new(SourceId(0), from, None, usize::MAX).ok()?;
+    let mut window = Window::new(SourceId(0), from, usize::MAX).ok()?;
     let blocks = read(&mut window, "paste", &[], &mut sink);
     // Spans refer to the decoded text, whose length and lines can differ from those of the input.
     let mut source = Source::default();
@@ -97,7 +97,7 @@ pub fn below(prefix: &str, input: &[u8]) {
     let text = [prefix.as_bytes(), input].concat();
     let mut builder = Builder::default();
     let mut bytes = text.as_slice();
-    let Ok(mut window) = Window::new(SourceId(0), &mut bytes, None, 0) else { return };
+    let Ok(mut window) = Window::new(SourceId(0), &mut bytes, 0) else { return };
     read(&mut window, "paste", &[], &mut builder);
     let clusters = builder.clusters(&[1]);
     match input.len() % COSTLY_EVERY {

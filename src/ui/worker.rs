@@ -12,7 +12,6 @@ pub(crate) mod exports;
 pub(crate) mod fault;
 pub(crate) mod fetch_details;
 pub mod further_input;
-pub(crate) mod gb18030;
 pub mod handler;
 mod masked;
 mod output_form;

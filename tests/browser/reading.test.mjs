@@ -71,7 +71,7 @@ test('a damaged archive: the intact files are drawn, and the others are listed',
     .waitFor();
 });
 
-test('GBK from a Chinese Windows console is decoded by the browser', async (t) => {
+test('GBK from a Chinese Windows console is decoded', async (t) => {
   const { page } = await openPage(t);
   // "C:\Users\运维> kubectl get nodes"
   const prompt = Buffer.concat([Buffer.from('C:\\Users\\'), Buffer.from('d4cbceac', 'hex'), Buffer.from('> kubectl get nodes -o wide\r\n')]);

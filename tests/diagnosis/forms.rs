@@ -92,18 +92,6 @@ fn json_on_one_line_reads_like_indented_json() {
     assert_eq!(verdicts_of(compact.as_bytes()), verdicts_of(text.as_bytes()));
 }
 
-#[test]
-fn the_encoding_may_change_at_any_line() {
-    let text = std::fs::read_to_string("tests/diagnosis/forms/table.txt").unwrap().replace('\n', "\r\n");
-    let wide = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
-    let wanted = verdicts_of(text.as_bytes());
-    for (at, _) in text.match_indices('\n') {
-        let (head, tail) = text.split_at(at + 1);
-        assert_eq!(verdicts_of(&[head.as_bytes(), &wide(tail)].concat()), wanted, "UTF-16 from {at}");
-        assert_eq!(verdicts_of(&[b"\xFF\xFE".as_slice(), &wide(head), tail.as_bytes()].concat()), wanted, "UTF-16 up to {at}");
-    }
-}
-
 /// `variants.txt` has custom columns, rows without a header and tailed logs. Each case expects severity, rule and object name.
 #[test]
 fn other_columns_and_prefixes() {

@@ -43,7 +43,7 @@ impl Sink for Records {
 
 fn blocks(text: &str) -> (Vec<Read>, Records) {
     let mut bytes = text.as_bytes();
-    let mut window = Window::new(SourceId(0), &mut bytes, None, usize::MAX).unwrap();
+    let mut window = Window::new(SourceId(0), &mut bytes, usize::MAX).unwrap();
     let mut records = Records::default();
     let read = read(&mut window, "paste", &[], &mut records);
     (read, records)

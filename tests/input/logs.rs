@@ -49,7 +49,7 @@ fn describe(it: &LogLine<'_>) -> String {
 fn look(path: &str, text: &str) -> (Vec<Read>, Lines) {
     let mut bytes = text.as_bytes();
     // A text that consists only of invalid characters is rejected.
-    let Ok(mut window) = Window::new(SourceId(0), &mut bytes, None, usize::MAX) else { return (Vec::new(), Lines::default()) };
+    let Ok(mut window) = Window::new(SourceId(0), &mut bytes, usize::MAX) else { return (Vec::new(), Lines::default()) };
     let mut lines = Lines::default();
     let read = read(&mut window, path, &[], &mut lines);
     (read, lines)

@@ -30,7 +30,7 @@ fn rows(text: &str) -> Rows {
     let mut sink = Rows::default();
     let mut from = text.as_bytes();
     let from: &mut dyn Read = &mut from;
-    read(&mut Window::new(SourceId(0), from, None, 0).unwrap(), "paste", &[], &mut sink);
+    read(&mut Window::new(SourceId(0), from, 0).unwrap(), "paste", &[], &mut sink);
     sink
 }
 

@@ -16,7 +16,7 @@ use porthole_share::incoming::SHARED_HEAD_LEN;
 use crate::inputs::{self, Input};
 use crate::options::Options;
 use crate::output::notice;
-use crate::{gb18030, memory, progress};
+use crate::{memory, progress};
 
 /// Creates a session with the inputs at these paths.
 pub(crate) fn session(paths: &[PathBuf], options: &Options) -> Result<Session, Phrase> {
@@ -24,7 +24,7 @@ pub(crate) fn session(paths: &[PathBuf], options: &Options) -> Result<Session, P
 }
 
 pub(crate) fn empty_session(options: &Options) -> Session {
-    let mut session = Session::with_gb18030(gb18030::decoder);
+    let mut session = Session::default();
     session.limit_memory(memory::for_reading(options.max_memory));
     session
 }

@@ -10,7 +10,6 @@ mod commands;
 mod environment;
 mod flags;
 mod folder;
-mod gb18030;
 mod help;
 mod inputs;
 mod manual;

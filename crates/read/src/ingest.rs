@@ -8,7 +8,7 @@ pub(crate) mod bare_command;
 pub mod bundle;
 pub(crate) mod clean;
 pub mod command;
-pub mod decode;
+pub mod encoding;
 pub(crate) mod line_prefix;
 pub mod link_format;
 pub(crate) mod magic;

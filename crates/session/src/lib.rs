@@ -39,7 +39,6 @@ use porthole_model::build::Builder;
 use porthole_model::build::budget::{Amounts, Resource};
 use porthole_model::cluster::Cluster;
 use porthole_model::unjudged::UnjudgedKind;
-use porthole_read::ingest::decode::MakeGb18030;
 use porthole_read::ingest::origin::Origin;
 use porthole_read::ingest::sources::Source;
 use porthole_read::parse::correction::Correction;
@@ -60,7 +59,6 @@ pub struct Session {
     inputs: Vec<Input>,
     corrections: Vec<Correction>,
     dismissals: Vec<Dismissal>,
-    gb18030: Option<MakeGb18030>,
     successive: bool,
     sources: Vec<Source>,
     /// The number of the first source.
@@ -101,11 +99,6 @@ struct Input {
 }
 
 impl Session {
-    /// A session that decodes GB18030 with the given decoder.
-    pub fn with_gb18030(make: MakeGb18030) -> Self {
-        Self { gb18030: Some(make), ..Self::default() }
-    }
-
     /// Treats the inputs as successive pastes: the later one is newer, unless their content shows otherwise.
     pub fn follow(&mut self) {
         self.successive = true;
@@ -113,7 +106,7 @@ impl Session {
 
     /// An empty session with the same decoder and limits.
     pub fn another(&self) -> Self {
-        Self { gb18030: self.gb18030, max_memory: self.max_memory, ..Self::default() }
+        Self { max_memory: self.max_memory, ..Self::default() }
     }
 
     /// Sets how many bytes of memory what is read may take, by its estimate.
@@ -284,7 +277,7 @@ impl Session {
 
     fn read_with(&mut self, threads: usize, limits: Amounts) -> (Builder, Vec<SourceReport>) {
         self.sources.clear();
-        let settings = Settings { corrections: &self.corrections, gb18030: self.gb18030, max_memory: self.max_memory() };
+        let settings = Settings { corrections: &self.corrections, max_memory: self.max_memory() };
         let progress = Progress::new(self.on_progress.as_mut(), self.inputs.iter().map(|it| it.origin.size()).sum());
         let read = |selection: Selection| {
             let mut reading = Reading::new(settings, Builder::new(self.successive), self.first, limits, selection);

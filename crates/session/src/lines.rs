@@ -47,7 +47,7 @@ impl Session {
                 return scan.finish();
             }
             let mut found = Vec::new();
-            self.read_again(source, &mut |content| found = Window::secrets(content, self.gb18030));
+            self.read_again(source, &mut |content| found = Window::secrets(content));
             found
         })
     }
@@ -60,7 +60,7 @@ impl Session {
     fn lines_again(&self, source: &Source, from: u32, to: u32) -> Vec<(usize, String)> {
         let mut lines = Vec::new();
         self.read_again(source, &mut |content| {
-            if let Ok(mut window) = Window::new(SourceId::default(), content, self.gb18030, 0) {
+            if let Ok(mut window) = Window::new(SourceId::default(), content, 0) {
                 lines = window.lines(from, to);
             }
         });
@@ -69,7 +69,7 @@ impl Session {
 
     fn read_again(&self, source: &Source, read: &mut dyn FnMut(&mut dyn Read)) {
         let Some(input) = self.inputs.get(source.input) else { return };
-        unpack(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
+        unpack(&input.name, input.origin.as_ref(), Limits::default(), &mut |packed| {
             if packed.path != source.name {
                 return ControlFlow::Continue(());
             }

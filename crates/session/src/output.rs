@@ -1,6 +1,6 @@
 //! Inputs that are the output of a command which they do not show.
 
-use porthole_read::ingest::decode::{Decoder, HEAD, sniff};
+use porthole_read::ingest::encoding::{Decoder, HEAD};
 use porthole_read::ingest::origin::Origin;
 
 use crate::{Input, Session};
@@ -10,7 +10,7 @@ impl Session {
     #[doc(hidden)]
     pub fn add_output(&mut self, name: &str, origin: Box<dyn Origin>, command: &str) {
         let mut text = format!("$ {command}\n");
-        if self.decode(origin.as_ref(), &mut text).is_none() {
+        if decode(origin.as_ref(), &mut text).is_none() {
             return self.add_origin(name, origin);
         }
         self.inputs.push(Input { name: name.to_owned(), origin: Box::new(text.into_bytes()), is_named: false, has_added_command: true });
@@ -21,15 +21,14 @@ impl Session {
     pub fn has_added_command(&self, input: usize) -> bool {
         self.inputs.get(input).is_some_and(|input| input.has_added_command)
     }
+}
 
-    fn decode(&self, origin: &dyn Origin, text: &mut String) -> Option<()> {
-        let mut bytes = vec![0; usize::try_from(origin.size()).ok()?];
-        let mut filled = 0;
-        while filled < bytes.len() {
-            filled += origin.read_at(filled as u64, bytes.get_mut(filled..)?).ok().filter(|count| *count > 0)?;
-        }
-        let (encoding, mark) = sniff(bytes.get(..HEAD).unwrap_or(&bytes), self.gb18030.is_some()).ok()?;
-        Decoder::new(encoding, self.gb18030).push(bytes.get(mark..)?, true, text);
-        Some(())
+fn decode(origin: &dyn Origin, text: &mut String) -> Option<()> {
+    let mut bytes = vec![0; usize::try_from(origin.size()).ok()?];
+    let mut filled = 0;
+    while filled < bytes.len() {
+        filled += origin.read_at(filled as u64, bytes.get_mut(filled..)?).ok().filter(|count| *count > 0)?;
     }
+    Decoder::new(bytes.get(..HEAD).unwrap_or(&bytes)).ok()?.push(&bytes, text);
+    Some(())
 }

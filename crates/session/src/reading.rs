@@ -133,7 +133,7 @@ impl<'a> Reading<'a> {
         for (at, input) in inputs.iter().enumerate() {
             let origin = progress.watch(input.origin.as_ref());
             let is_shared = is_shared_file(input.origin.as_ref());
-            let refused = unpack(&input.name, &origin, Limits::default(), self.settings.gb18030, &mut |packed| {
+            let refused = unpack(&input.name, &origin, Limits::default(), &mut |packed| {
                 let id = SourceId(self.first.saturating_add(offset(self.sources.len() + scheduler.pending())));
                 let is_whole_input = packed.path.len() <= input.name.len();
                 let mut head = Vec::new();

@@ -6,6 +6,7 @@ pub mod outputs;
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
+use porthole_read::ingest::encoding::UNDECODED;
 use porthole_read::parse::format::MatchCertainty;
 use porthole_read::parse::skim::MAX_MISSES;
 use porthole_read::parse::table::reading::NO_HEADER;
@@ -113,6 +114,11 @@ impl IssueReport {
     /// Whether the line was parsed anyway, and only its header is missing.
     pub fn is_read(&self) -> bool {
         self.message == NO_HEADER.phrase()
+    }
+
+    /// Whether it is only about single characters. The readers report each line that they lose through them.
+    pub(crate) fn is_about_encoding(&self) -> bool {
+        self.message == UNDECODED.phrase()
     }
 }
 

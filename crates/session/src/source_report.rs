@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_read::ingest::encoding::UNDECODED;
 use porthole_read::ingest::sources::Source;
 use porthole_read::parse::reader::Read as Block;
 use porthole_read::parse::unrecognised::not_recognised;
@@ -10,7 +11,13 @@ use porthole_redact as redact;
 use crate::report::{BlockReport, IssueReport, SourceReport, is_complaint};
 
 pub(super) fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {
-    let blocks: Vec<BlockReport> = read.into_iter().map(block_report).collect();
+    let mut blocks: Vec<BlockReport> = read.into_iter().map(block_report).collect();
+    if let Some(line) = source.undecoded_line {
+        let around = blocks.iter().rposition(|block| block.lines.0 <= line).unwrap_or_default();
+        if let Some(block) = blocks.get_mut(around) {
+            block.issues.push(IssueReport { line, message: UNDECODED.phrase() });
+        }
+    }
     let problem = source.problem.clone().or_else(|| blocks.is_empty().then(empty)).or_else(|| nothing_known(&blocks, source.lines));
     SourceReport { input: source.input, name: source.name.clone(), bytes: source.bytes, lines: source.lines, blocks, problem }
 }

@@ -106,7 +106,7 @@ fn chunked_equals_whole() {
 fn appended_builders_equal_one_builder() {
     let (mut one, mut session) = (Builder::default(), Session::default());
     for ((name, text), id) in files().into_iter().zip(0..) {
-        porthole_read::parse::reader::read(&mut Window::new(SourceId(id), &mut text.as_bytes(), None, 0).unwrap(), &name, &[], &mut one);
+        porthole_read::parse::reader::read(&mut Window::new(SourceId(id), &mut text.as_bytes(), 0).unwrap(), &name, &[], &mut one);
         session.add(&name, text.into_bytes());
     }
     let (appended, _, sources) = result(session, 2, Amounts::default());

@@ -7,7 +7,6 @@ use porthole_base::phrase;
 use porthole_base::span::SourceId;
 use porthole_model::build::budget::{Amounts, Budget, Resource};
 use porthole_model::build::{Builder, Builders, Placement};
-use porthole_read::ingest::decode::MakeGb18030;
 use porthole_read::ingest::sources::Source;
 use porthole_read::ingest::window::Window;
 use porthole_read::parse::correction::Correction;
@@ -31,7 +30,6 @@ pub(super) const KUSTOMIZATION: &str = "kustomization";
 #[derive(Clone, Copy, Default)]
 pub(super) struct Settings<'a> {
     pub corrections: &'a [Correction],
-    pub gb18030: Option<MakeGb18030>,
     /// The limit for memory in bytes, for the notice that it was reached.
     pub max_memory: usize,
 }
@@ -89,7 +87,7 @@ pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>
     let mut source = Source { name: file.name, input: file.input, ..Source::default() };
     let mut metered = Metered { content, budget: &budget, has_ended: false };
     let (mut blocks, mut selected) = (Vec::new(), file.selected);
-    match Window::new(file.id, &mut metered, settings.gb18030, may_keep) {
+    match Window::new(file.id, &mut metered, may_keep) {
         Ok(mut window) => {
             if marker.is_some() {
                 while let lines @ 1.. = window.look().len() {

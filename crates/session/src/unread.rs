@@ -13,7 +13,12 @@ use crate::text::UNRENDERED;
 pub(super) fn unread_lines(sources: &[SourceReport]) -> usize {
     let failures = [unused_failure(), damaged_row()];
     let count = |block: &BlockReport| {
-        block.issues.iter().filter(|issue| block.may_have_lost_data() && !issue.is_read() || failures.contains(&issue.message)).count()
+        block
+            .issues
+            .iter()
+            .filter(|issue| !issue.is_about_encoding())
+            .filter(|issue| block.may_have_lost_data() && !issue.is_read() || failures.contains(&issue.message))
+            .count()
     };
     let is_bundle = sources.len() > 1;
     let sources = sources.iter().filter(|source| !(is_bundle && is_side_file(source)));

@@ -17,14 +17,14 @@ impl Session {
         for (at, input) in self.inputs.iter().enumerate() {
             // The files of an input come in the order of its sources. Skipped files have none, nor have those after the last source.
             let mut sources = self.sources.iter().enumerate().skip(self.sources.partition_point(|it| it.input < at)).peekable();
-            unpack(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
+            unpack(&input.name, input.origin.as_ref(), Limits::default(), &mut |packed| {
                 if sources.peek().is_none_or(|(_, it)| it.input != at || it.bytes == 0 && it.name == UNREAD_REST) {
                     return ControlFlow::Break(());
                 }
                 let Some((source, of)) = sources.next_if(|(_, it)| it.name == packed.path) else { return ControlFlow::Continue(()) };
                 let (source, secrets) = (offset(source), self.secrets(of));
                 let mut content = packed.content.take(of.bytes);
-                let Ok(mut window) = Window::new(SourceId(source), &mut content, self.gb18030, 0) else {
+                let Ok(mut window) = Window::new(SourceId(source), &mut content, 0) else {
                     return ControlFlow::Continue(());
                 };
                 loop {

@@ -12,7 +12,7 @@ use std::thread::{self, Scope};
 
 use porthole_model::build::budget::{Amounts, Resource};
 use porthole_model::build::detached::Detached;
-use porthole_read::ingest::decode::{HEAD, sniff};
+use porthole_read::ingest::encoding::{Decoder, HEAD};
 
 use crate::reading::{Reading, Scheduler};
 use crate::text::{Content, File, Outcome, Settings, read_text};
@@ -133,27 +133,27 @@ impl Pool<'_, '_> {
         }
         true
     }
+}
 
-    /// Loads a file into `bytes`; returns whether that is all that reading it needs.
-    fn load(&self, from: &mut dyn Read, size: Option<u64>, bytes: &mut Vec<u8>) -> bool {
-        let Some(size) = usize::try_from(size.unwrap_or_default()).ok().filter(|size| *size <= MAX_FILE_BYTES) else { return false };
-        bytes.reserve(size.min(HEAD));
-        if Read::take(&mut *from, HEAD as u64).read_to_end(bytes).is_err() {
-            return false;
-        }
-        // A file that is not text is refused by its first bytes, and the rest is not unpacked.
-        if bytes.len() < HEAD || sniff(bytes, self.shared.settings.gb18030.is_some()).is_err() {
-            return true;
-        }
-        bytes.reserve(size.saturating_sub(HEAD));
-        from.take(MAX_FILE_BYTES as u64).read_to_end(bytes).is_ok_and(|count| count < MAX_FILE_BYTES)
+/// Loads a file into `bytes`; returns whether that is all that reading it needs.
+fn load(from: &mut dyn Read, size: Option<u64>, bytes: &mut Vec<u8>) -> bool {
+    let Some(size) = usize::try_from(size.unwrap_or_default()).ok().filter(|size| *size <= MAX_FILE_BYTES) else { return false };
+    bytes.reserve(size.min(HEAD));
+    if Read::take(&mut *from, HEAD as u64).read_to_end(bytes).is_err() {
+        return false;
     }
+    // A file that is not text is refused by its first bytes, and the rest is not unpacked.
+    if bytes.len() < HEAD || Decoder::new(bytes).is_err() {
+        return true;
+    }
+    bytes.reserve(size.saturating_sub(HEAD));
+    from.take(MAX_FILE_BYTES as u64).read_to_end(bytes).is_ok_and(|count| count < MAX_FILE_BYTES)
 }
 
 impl Scheduler for Pool<'_, '_> {
     fn submit(&mut self, reading: &mut Reading<'_>, file: File, content: Content<'_>, size: Option<u64>) {
         let mut bytes = Vec::new();
-        if !self.load(content.bytes, size, &mut bytes) || (content.is_cut)() {
+        if !load(content.bytes, size, &mut bytes) || (content.is_cut)() {
             self.drain(reading);
             return reading.read(file, Content { bytes: &mut bytes.as_slice().chain(content.bytes), is_cut: content.is_cut });
         }

@@ -11,14 +11,13 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::File;
 
 use crate::ui::worker::browser_file::BrowserFile;
-use crate::ui::worker::gb18030::decoder;
 use crate::ui::worker::handler::Handler;
 use crate::ui::worker::progress::report_progress;
 use crate::ui::worker::state::WorkerState;
 
 thread_local! {
     pub(crate) static HANDLER: RefCell<Handler> =
-        RefCell::new(Handler::new(WorkerState::new(Session::with_gb18030(decoder)).with_progress(report_progress)));
+        RefCell::new(Handler::new(WorkerState::new(Session::default()).with_progress(report_progress)));
 }
 
 /// Answers an encoded request, to which either `bytes` or a `file` may be attached. Returns the encoded response, followed by its

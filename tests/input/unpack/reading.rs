@@ -128,13 +128,13 @@ fn zips_of_every_kind_are_read() {
     let unpacks_itself = [b"MZ a program\0", &zip_of(TWO, options(Deflated))[..]].concat();
     assert_eq!(listed("z.exe", &unpacks_itself), two("z.exe"));
     assert_eq!(listed("z", &[&zip_of(TWO, options(Deflated))[..], b"\r\n"].concat()), two("z"));
-    // A name in GBK, of which only the ASCII letters are certain.
+    // A name in GBK.
     let mut gbk = zip_of(&[("abcd.txt", b"x")], options(Stored));
     for sign in [&b"PK\x01\x02"[..], b"PK\x03\x04"] {
         let name = last(&gbk, sign) + if sign[2] == 1 { 46 } else { 30 };
         gbk[name..name + 4].copy_from_slice(b"\xC8\xD5\xD6\xBE");
     }
-    assert_eq!(listed("z", &gbk), ["z/\u{FFFD}\u{FFFD}\u{FFFD}\u{FFFD}.txt: x"]);
+    assert_eq!(listed("z", &gbk), ["z/日志.txt: x"]);
 }
 
 /// A virtual file that is all zeros apart from `pieces`, for archives of several gigabytes.
@@ -191,7 +191,7 @@ fn offsets_beyond_four_gigabytes_work() {
     let size = 512 + large + after.len() as u64;
     let gap = Gap { pieces: vec![(0, head.as_bytes().to_vec()), (512 + large, after)], size };
     let mut seen = Vec::new();
-    let refused = unpack("x", &gap, Limits::default(), None, &mut |file| {
+    let refused = unpack("x", &gap, Limits::default(), &mut |file| {
         seen.push((file.path, file.size));
         ControlFlow::Continue(())
     });

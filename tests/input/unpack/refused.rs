@@ -69,7 +69,7 @@ fn compression_bombs_are_refused() {
     let some = gz(&vec![0; 4 << 20]);
     let many = some.repeat(512);
     let mut read = 0;
-    let refused = unpack("zeros.gz", &many, Limits::default(), None, &mut |file| {
+    let refused = unpack("zeros.gz", &many, Limits::default(), &mut |file| {
         read += io::copy(file.content, &mut io::sink()).unwrap_or(0);
         ControlFlow::Continue(())
     });
@@ -187,7 +187,7 @@ fn a_visitor_may_stop_and_need_not_read() {
     for archive in [plain.clone(), gz(&plain), zip_of(files, options(Deflated)), streamed_zip(files), gz(&zip_of(files, options(Stored)))] {
         for read in [0, 1, 600] {
             let mut paths = Vec::new();
-            let refused = unpack("x", &archive, Limits::default(), None, &mut |file| {
+            let refused = unpack("x", &archive, Limits::default(), &mut |file| {
                 file.content.read_exact(&mut vec![0; read.min(file.path.len() - 2)]).unwrap();
                 paths.push(file.path);
                 if paths.len() == 3 { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }

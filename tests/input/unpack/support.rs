@@ -23,7 +23,7 @@ pub struct Shown {
 /// Unpacks an input, and returns its files and refusals.
 pub fn look(name: &str, origin: &dyn Origin, limits: Limits) -> (Vec<Shown>, Vec<(String, Refusal)>) {
     let mut files = Vec::new();
-    let refused = unpack(name, origin, limits, None, &mut |file: Packed<'_>| {
+    let refused = unpack(name, origin, limits, &mut |file: Packed<'_>| {
         let mut bytes = Vec::new();
         let whole = file.content.read_to_end(&mut bytes).is_ok();
         files.push(Shown { path: file.path, bytes, size: file.size, whole });

@@ -28,6 +28,8 @@ pub struct Source {
     pub secrets: OnceCell<Vec<Found>>,
     /// A hash of the content, to detect identical texts.
     pub digest: u64,
+    /// The first line with bytes that did not decode.
+    pub undecoded_line: Option<u32>,
     /// Why it could not be read.
     pub problem: Option<Phrase>,
 }

@@ -24,7 +24,6 @@ use std::cell::Cell;
 use std::io::Read;
 use std::ops::ControlFlow;
 
-use crate::ingest::decode::MakeGb18030;
 use crate::ingest::link_format::saved_page::{is_html, is_page};
 use crate::ingest::origin::Origin;
 use guard::{Guard, Meter};
@@ -52,10 +51,9 @@ pub struct Packed<'a> {
 pub type Visit<'a> = dyn FnMut(Packed<'_>) -> ControlFlow<()> + 'a;
 
 /// Visits every file of an input in archive order, or the input itself if it is not an archive. Unread content is skipped, and a break
-/// stops unpacking. The decoder is for file names in GBK. Returns what could not be opened.
-pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, gb18030: Option<MakeGb18030>, visit: &mut Visit<'_>) -> Vec<Refused> {
-    let mut meter = Meter::new(limits);
-    meter.gb18030 = gb18030;
+/// stops unpacking. Returns what could not be opened.
+pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, visit: &mut Visit<'_>) -> Vec<Refused> {
+    let meter = Meter::new(limits);
     let mut walk = Walk { meter: &meter, visit, refused: Vec::new(), unlisted: 0, entries: 0, held: 0, is_aborted: false };
     walk.input(name, origin);
     if meter.unreadable() {

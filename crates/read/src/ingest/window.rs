@@ -13,7 +13,7 @@ use porthole_redact::masked;
 use porthole_redact::scan::Scan;
 
 use crate::ingest::clean::clean;
-use crate::ingest::decode::{Decoder, HEAD, MakeGb18030, sniff};
+use crate::ingest::encoding::{Decoder, HEAD};
 use crate::ingest::repair::{FILLER, repair};
 use crate::ingest::sources::{LineIndex, Source, offset};
 use crate::ingest::viewer_prefix::ViewerPrefix;
@@ -60,31 +60,24 @@ pub struct Window<'a> {
 
 impl<'a> Window<'a> {
     /// Starts reading; `may_keep` is how many bytes of text may be kept. An error says why this is not text.
-    pub fn new(source: SourceId, from: &'a mut dyn Read, gb18030: Option<MakeGb18030>, may_keep: usize) -> Result<Self, Phrase> {
-        Self::open(source, from, gb18030, may_keep, None)
+    pub fn new(source: SourceId, from: &'a mut dyn Read, may_keep: usize) -> Result<Self, Phrase> {
+        Self::open(source, from, may_keep, None)
     }
 
     /// The secrets of a text, which is read only for that.
-    pub fn secrets(from: &'a mut dyn Read, gb18030: Option<MakeGb18030>) -> Vec<Found> {
-        let Ok(mut window) = Self::open(SourceId::default(), from, gb18030, 0, Some(Scan::default())) else { return Vec::new() };
+    pub fn secrets(from: &'a mut dyn Read) -> Vec<Found> {
+        let Ok(mut window) = Self::open(SourceId::default(), from, 0, Some(Scan::default())) else { return Vec::new() };
         window.drain();
         window.secrets.take().map_or_default(Scan::finish)
     }
 
-    fn open(
-        source: SourceId,
-        from: &'a mut dyn Read,
-        gb18030: Option<MakeGb18030>,
-        may_keep: usize,
-        secrets: Option<Scan>,
-    ) -> Result<Self, Phrase> {
+    fn open(source: SourceId, from: &'a mut dyn Read, may_keep: usize, secrets: Option<Scan>) -> Result<Self, Phrase> {
         let head = read_up_to(from, HEAD);
         let filled = head.len();
-        let (encoding, mark) = sniff(&head, gb18030.is_some())?;
         let mut window = Self {
             source,
             from,
-            decoder: Decoder::new(encoding, gb18030),
+            decoder: Decoder::new(&head)?,
             frame: ViewerPrefix::default(),
             index: LineIndex::default(),
             secrets,
@@ -102,7 +95,7 @@ impl<'a> Window<'a> {
             white_space: WhiteSpace::default(),
         };
         window.bytes = filled as u64;
-        window.decode(head.get(mark..).unwrap_or_default());
+        window.decode(&head);
         window.repair();
         window.record(0);
         Ok(window)
@@ -257,6 +250,7 @@ impl<'a> Window<'a> {
     pub fn finish(mut self, source: &mut Source) {
         self.drain();
         source.bytes = self.bytes;
+        source.undecoded_line = self.decoder.undecoded_line.map(offset);
         source.text = self.kept.take();
         self.index.into_source(source);
     }
@@ -278,7 +272,7 @@ impl<'a> Window<'a> {
 
     fn decode(&mut self, bytes: &[u8]) {
         let from = self.raw.len();
-        self.decoder.push(bytes, self.ended, &mut self.raw);
+        self.decoder.push(bytes, &mut self.raw);
         self.white_space.normalise(&mut self.raw, from);
     }
 

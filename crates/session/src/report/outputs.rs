@@ -125,7 +125,7 @@ impl<'a> Outputs<'a> {
 
 /// A description with an issue has lost its beginning.
 fn has_beginning(block: &BlockReport) -> bool {
-    block.format != "describe" || block.issues.is_empty()
+    block.format != "describe" || block.issues.iter().all(|issue| issue.is_about_encoding())
 }
 
 /// A request for one namespace can succeed where that for all was refused.

@@ -73,7 +73,7 @@ impl Pasted {
     fn text(&mut self, number: u32, text: &Named) {
         let mut lines = Vec::new();
         let mut bytes = text.text.as_bytes();
-        if let Ok(mut window) = Window::new(SourceId(number), &mut bytes as &mut dyn Read, None, 0) {
+        if let Ok(mut window) = Window::new(SourceId(number), &mut bytes as &mut dyn Read, 0) {
             loop {
                 let look = window.look();
                 if look.is_empty() {
@@ -87,7 +87,7 @@ impl Pasted {
         self.texts.push(lines);
         let mut places = Collector { text: number, columns: Rc::default(), context: Context::default(), found: Vec::new() };
         let mut bytes = text.text.as_bytes();
-        let Ok(mut window) = Window::new(SourceId(number), &mut bytes as &mut dyn Read, None, 0) else { return };
+        let Ok(mut window) = Window::new(SourceId(number), &mut bytes as &mut dyn Read, 0) else { return };
         let parts = read(&mut window, &text.name, &[], &mut places);
         let mut end = 0;
         for part in parts {

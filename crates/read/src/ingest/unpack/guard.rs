@@ -6,7 +6,6 @@ use flate2::Crc;
 
 use super::refusal::{Damage, Refusal};
 use super::stream::{Fault, Stream};
-use crate::ingest::decode::MakeGb18030;
 
 /// The limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,8 +36,6 @@ impl Default for Limits {
 /// What has been consumed and produced so far, shared by all readers of one input.
 pub(crate) struct Meter {
     pub limits: Limits,
-    /// Decodes the names that Chinese Windows writes into a zip.
-    pub gb18030: Option<MakeGb18030>,
     /// Bytes read from the input, or from a zip in memory.
     consumed: Cell<u64>,
     /// Bytes produced by decoders.
@@ -50,7 +47,7 @@ pub(crate) struct Meter {
 impl Meter {
     pub(crate) fn new(limits: Limits) -> Self {
         let none = || Cell::new(0);
-        Self { limits, gb18030: None, consumed: none(), produced: none(), over: Cell::new(false), unreadable: Cell::new(false) }
+        Self { limits, consumed: none(), produced: none(), over: Cell::new(false), unreadable: Cell::new(false) }
     }
 
     /// Counts bytes that were read.

@@ -1,7 +1,7 @@
 //! Checks names in archives. Nothing is written to disk, but a name that only an attack or an error can produce should not be shown
 //! as if it were a file.
 
-use crate::ingest::decode::{MakeGb18030, is_gb18030};
+use encoding_rs::GB18030;
 
 /// Maximum length of a name, in bytes.
 const MAX_NAME_LEN: usize = 4096;
@@ -68,25 +68,11 @@ fn push(out: &mut String, name: &str) {
     out.extend(name.chars().map(|c| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c }));
 }
 
-/// A zip's name as text. Windows uses the local code page without saying which one, so only ASCII letters are kept unless the name is
-/// valid UTF-8.
+/// A zip's name as text. Windows uses the local code page without saying which one, and a name is too short for a guess.
 pub(crate) fn decoded(bytes: &[u8]) -> String {
-    let text = match std::str::from_utf8(bytes) {
-        Ok(text) => text.to_owned(),
-        Err(_) => return bytes.iter().map(|byte| if byte.is_ascii() { char::from(*byte) } else { char::REPLACEMENT_CHARACTER }).collect(),
-    };
+    let text = std::str::from_utf8(bytes).map_or_else(|_| GB18030.decode(bytes).0.into_owned(), str::to_owned);
     // Old versions of .NET separate folders with backslashes.
     if text.contains('/') { text } else { text.replace('\\', "/") }
-}
-
-/// A name in the code page of Chinese Windows; `None` if it is UTF-8 or looks like another code page.
-pub(crate) fn decoded_gbk(bytes: &[u8], make: MakeGb18030) -> Option<String> {
-    if std::str::from_utf8(bytes).is_ok() || !is_gb18030(bytes) {
-        return None;
-    }
-    let mut text = String::new();
-    make().push(bytes, true, &mut text);
-    Some(decoded(text.as_bytes()))
 }
 
 /// Whether a file of this name would be read if it were not a link: text, or a log, possibly rotated.
@@ -117,9 +103,9 @@ mod tests {
     }
 
     #[test]
-    fn names_without_an_encoding_keep_what_is_certain() {
+    fn names_are_in_utf8_or_in_the_code_page_of_chinese_windows() {
         assert_eq!(decoded("节点/日志.txt".as_bytes()), "节点/日志.txt");
-        assert_eq!(decoded(b"\xC8\xD5\xD6\xBE.txt"), "\u{FFFD}\u{FFFD}\u{FFFD}\u{FFFD}.txt");
+        assert_eq!(decoded(b"\xC8\xD5\xD6\xBE.txt"), "日志.txt");
         assert_eq!(decoded(b"logs\\pod.log"), "logs/pod.log");
     }
 

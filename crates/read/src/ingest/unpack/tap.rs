@@ -4,7 +4,6 @@ use std::io::ErrorKind::Interrupted;
 
 use super::guard::Meter;
 use super::stream::{Fault, Stream, copy};
-use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 
 /// Size of the read-ahead buffer. Each read of a browser file is slow, regardless of its size.
@@ -26,11 +25,6 @@ impl<'a> Tap<'a> {
     /// At the start.
     pub(crate) fn new(origin: &'a dyn Origin, meter: &'a Meter) -> Self {
         Self { origin, size: origin.size(), at: 0, ahead: Vec::new(), from: 0, meter }
-    }
-
-    /// The decoder for names in GBK, if there is one.
-    pub(crate) fn gb18030(&self) -> Option<MakeGb18030> {
-        self.meter.gb18030
     }
 
     /// The position of the next byte.

@@ -3,7 +3,7 @@
 use flate2::Crc;
 
 use super::guard::Declared;
-use super::name::{decoded, decoded_gbk};
+use super::name::decoded;
 use super::stream::{Stream, little_endian, read_until_full};
 use super::tap::Tap;
 
@@ -80,7 +80,7 @@ impl Record {
             }
         }
         Some(Self {
-            name: unicode_name(&name, &extra).or_else(|| decoded_gbk(&name, tap.gb18030()?)).unwrap_or_else(|| decoded(&name)),
+            name: unicode_name(&name, &extra).unwrap_or_else(|| decoded(&name)),
             flags: short(2),
             method: short(4),
             declared: Declared { size, crc: u32::try_from(little_endian(fields, 10, 4)).unwrap_or_default() },
