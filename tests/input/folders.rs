@@ -14,7 +14,7 @@ fn read(files: &[(&str, &str)]) -> Report {
     for (path, text) in files {
         folder.add(&format!("ferry/{path}"), text.as_bytes().to_vec());
     }
-    archive.add("ferry", bundle(files.iter().copied()));
+    archive.add("ferry", bundle(files.iter().copied()).unwrap());
     let (report, unpacked) = (folder.analyze(), archive.analyze());
     assert_eq!(report.diagnosis.findings, unpacked.diagnosis.findings);
     let mut lines = 0;

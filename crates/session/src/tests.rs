@@ -57,7 +57,7 @@ fn files() -> Vec<(String, String)> {
 }
 
 fn tar() -> Vec<u8> {
-    bundle(files().iter().map(|(name, text)| (name.as_str(), text.as_str())))
+    bundle(files().iter().map(|(name, text)| (name.as_str(), text.as_str()))).unwrap()
 }
 
 /// A folder, an archive, and an archive that is cut off.
@@ -117,7 +117,7 @@ fn appended_builders_equal_one_builder() {
 fn a_cancelled_read_keeps_what_was_read_and_is_not_healthy() {
     let rows = 60_000;
     let text = table("web", rows);
-    for bytes in [bundle([("pods.txt", text.as_str())]), text.clone().into_bytes()] {
+    for bytes in [bundle([("pods.txt", text.as_str())]).unwrap(), text.clone().into_bytes()] {
         let (mut session, calls, total) = (Session::default(), Rc::new(RefCell::new(Vec::new())), bytes.size());
         session.add("input", bytes);
         let seen = Rc::clone(&calls);

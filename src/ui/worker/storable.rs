@@ -11,6 +11,6 @@ pub fn storable(session: &Session, input: usize) -> Option<Vec<u8>> {
         // The session's memo has the command, so that the user can still correct it.
         [(None, text)] if session.has_added_command(input) => text.split_once('\n')?.1.as_bytes().to_vec(),
         [(None, text)] => text.as_bytes().to_vec(),
-        several => bundle(several.iter().map(|(path, text)| (path.unwrap_or_default(), text.as_ref()))),
+        several => bundle(several.iter().map(|(path, text)| (path.unwrap_or_default(), text.as_ref()))).ok()?,
     })
 }

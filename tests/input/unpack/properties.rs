@@ -1,6 +1,4 @@
-//! The unpacker finds the same files as the crates `tar` and `zip`, and never panics.
-
-use std::io::{self, Cursor, Read};
+//! The unpacker finds the files that were packed, and never panics.
 
 use porthole_read::ingest::unpack::Limits;
 use proptest::prelude::*;
@@ -31,37 +29,15 @@ fn found(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     files.into_iter().map(|it| (it.path["x/".len()..].to_owned(), it.bytes)).collect()
 }
 
-fn reference_tar(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
-    let mut archive = tar::Archive::new(bytes);
-    let read = |entry: io::Result<tar::Entry<'_, &[u8]>>| {
-        let (mut entry, mut bytes) = (entry.unwrap(), Vec::new());
-        entry.read_to_end(&mut bytes).unwrap();
-        (String::from_utf8(entry.path_bytes().into_owned()).unwrap(), bytes)
-    };
-    archive.entries().unwrap().map(read).collect()
-}
-
-fn reference_zip(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
-    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
-    let mut files = Vec::new();
-    for index in 0..archive.len() {
-        let (mut entry, mut bytes) = (archive.by_index(index).unwrap(), Vec::new());
-        entry.read_to_end(&mut bytes).unwrap();
-        files.push((String::from_utf8(entry.name_raw().to_vec()).unwrap(), bytes));
-    }
-    files
-}
-
 proptest! {
     #![proptest_config(ProptestConfig { cases: 96, ..ProptestConfig::default() })]
 
     #[test]
-    fn files_agree_with_the_tar_and_zip_crates(files in some_files().prop_filter("an empty tar has no first byte", |it| !it.is_empty())) {
+    fn packed_files_are_found(files in some_files().prop_filter("an empty tar has no first byte", |it| !it.is_empty())) {
         let tar = tar_of(&borrowed(&files));
-        prop_assert_eq!(found(&tar), reference_tar(&tar));
+        prop_assert_eq!(found(&tar), &files[..]);
         prop_assert_eq!(found(&gz(&tar)), &files[..]);
         for zip in [zip_of(&borrowed(&files), options(Stored)), zip_of(&borrowed(&files), options(Deflated)), streamed_zip(&borrowed(&files))] {
-            prop_assert_eq!(found(&zip), reference_zip(&zip));
             prop_assert_eq!(found(&zip), &files[..]);
         }
     }

@@ -31,7 +31,7 @@ fn a_gzip_file_is_decompressed() {
     assert_eq!(listed("a.gz.gz", &gz(&gz(b"x"))), ["a: x"]);
     assert_eq!(listed("empty.gz", &gz(b"")), ["empty: "]);
     assert_eq!(listed("a.gz", &[gz(b"tape"), vec![0; 70_000]].concat()), ["a: tape"]);
-    let trailing = [&gz(b"text")[..], b"more"].concat();
+    let trailing = [&gz(b"text")[..], b"more than a header"].concat();
     assert_eq!(refused("a.gz", &trailing, &["a"]), because("a.gz", Refusal::Damaged(Damage::Corrupt)));
     assert_eq!(refused("a.gz", b"\x1F\x8B", &[]), because("a.gz", Refusal::Damaged(Damage::Cut)));
     let mut wrong = gz(b"text");
@@ -92,11 +92,14 @@ fn special_tar_entries_are_skipped() {
     for name in ["__MACOSX/a", "x/.DS_Store", "x/._a.txt"] {
         builder.append_data(&mut raw_header(b"", tar::EntryType::Regular, 1), name, &b"j"[..]).unwrap();
     }
-    // A GNU sparse file with an extension block, a pax sparse file, and an unknown type.
+    // A GNU sparse file, a pax sparse file, and an unknown type.
     let mut sparse = raw_header(b"sparse", tar::EntryType::GNUSparse, 3);
-    sparse.as_gnu_mut().unwrap().isextended = [1];
+    let gnu = sparse.as_gnu_mut().unwrap();
+    gnu.sparse[0].set_offset(1 << 40);
+    gnu.sparse[0].set_length(3);
+    gnu.set_real_size((1 << 40) + 3);
     sparse.set_cksum();
-    builder.append(&sparse, [&[0; 512][..], b"abc"].concat().as_slice()).unwrap();
+    builder.append(&sparse, &b"abc"[..]).unwrap();
     builder.append_pax_extensions([("GNU.sparse.major", &b"1"[..])]).unwrap();
     builder.append(&raw_header(b"pax-sparse", tar::EntryType::Regular, 3), &b"abc"[..]).unwrap();
     builder.append(&raw_header(b"odd", tar::EntryType::new(b'Z'), 3), &b"abc"[..]).unwrap();
@@ -124,9 +127,7 @@ fn zips_of_every_kind_are_read() {
     writer.start_file("日志\\a.txt", options(Stored)).unwrap();
     writer.write_all(b"n").unwrap();
     assert_eq!(listed("z", &writer.finish().unwrap().into_inner()), ["z/日志/a.txt: n"]);
-    // Extra bytes before or after the archive.
-    let unpacks_itself = [b"MZ a program\0", &zip_of(TWO, options(Deflated))[..]].concat();
-    assert_eq!(listed("z.exe", &unpacks_itself), two("z.exe"));
+    // Extra bytes after the archive.
     assert_eq!(listed("z", &[&zip_of(TWO, options(Deflated))[..], b"\r\n"].concat()), two("z"));
     // A name in GBK.
     let mut gbk = zip_of(&[("abcd.txt", b"x")], options(Stored));

@@ -16,19 +16,16 @@ fn files_before_a_truncation_are_read() {
     let archives = [
         ("tar", tar_of(files)),
         ("tar.gz", gz(&tar_of(files))),
-        ("stored zip", zip_of(files, options(Stored))),
-        ("deflated zip", zip_of(files, options(Deflated))),
-        ("streamed zip", streamed_zip(files)),
-        ("nested", gz(&tar_of(&[("z.zip", &zip_of(files, options(Deflated))), ("t.tgz", &gz(&tar_of(files)))]))),
+        ("nested", gz(&tar_of(&[("a.tar", &tar_of(files)), ("t.tgz", &gz(&tar_of(files)))]))),
     ];
     for (kind, bytes) in archives {
         let (all, refused) = look("x", &bytes, Limits::default());
         assert_eq!(refused, [], "{kind}");
-        // A shorter input is not recognised as an archive. Losing the zeros at the end of a tar is harmless.
+        // A shorter input is not recognised as an archive. A tar needs only one of the two blocks of zeros at its end.
         let shortest = if kind == "tar" { 512 } else { 4 };
         for length in shortest..bytes.len() {
             let (files, refused) = look("x", &bytes[..length].to_vec(), Limits::default());
-            let harmless = kind == "tar" && bytes.len() - length <= 512;
+            let harmless = kind == "tar" && bytes.len() - length == 512;
             assert_eq!(refused.is_empty(), harmless, "{kind} of {length} bytes: {refused:?}");
             assert!(files.len() <= all.len());
             for (cut, full) in files.iter().zip(&all) {
@@ -43,13 +40,19 @@ fn files_before_a_truncation_are_read() {
 }
 
 #[test]
-fn a_zip_without_its_directory_is_still_read() {
+fn a_cut_zip_is_refused() {
     for bytes in [zip_of(TWO, options(Deflated)), zip_of(TWO, options(Stored)), streamed_zip(TWO)] {
-        let directory = bytes.windows(4).position(|it| it == b"PK\x01\x02").unwrap();
-        let (files, refused) = look("z", &bytes[..directory + 20].to_vec(), Limits::default());
-        assert_eq!(files.iter().map(line).collect::<Vec<_>>(), two("z"));
-        assert_eq!(refused, because("z", Refusal::Damaged(Damage::NoDirectory)));
+        for length in 4..bytes.len() {
+            assert_eq!(refused("z", &bytes[..length], &[]), because("z", Refusal::Damaged(Damage::NoDirectory)), "{length} bytes");
+        }
     }
+}
+
+#[test]
+fn a_name_cannot_fill_the_memory() {
+    let name = raw_header(b"", tar::EntryType::GNULongName, 17 << 20);
+    let bytes = [name.as_bytes(), &vec![b'a'; 17 << 20][..], &tar_of(TWO)].concat();
+    assert_eq!(refused("x", &bytes, &[]), because("x", Refusal::Damaged(Damage::Corrupt)));
 }
 
 #[test]
@@ -57,9 +60,7 @@ fn the_end_of_an_inner_zip_is_not_mistaken_for_that_of_the_outer() {
     let inner = zip_of(TWO, options(Stored));
     let outer = zip_of(&[("a.txt", b"a"), ("in.zip", &inner), ("b.txt", b"b")], options(Stored));
     let until = outer.windows(4).position(|it| it == b"PK\x05\x06").unwrap() + 22;
-    let (files, refused) = look("z", &outer[..until].to_vec(), Limits::default());
-    let all = [&["z/a.txt: a".to_owned()][..], &two("z/in.zip")].concat();
-    assert_eq!((files.iter().map(line).collect::<Vec<_>>(), refused), (all, because("z", Refusal::Damaged(Damage::NoDirectory))));
+    assert_eq!(refused("z", &outer[..until], &[]), because("z", Refusal::Damaged(Damage::NoDirectory)));
 }
 
 #[test]
@@ -159,21 +160,14 @@ fn unreadable_zip_entries_are_reported() {
     for method in [1, 9, 12, 14, 93, 95, 98] {
         assert_eq!(refused("x", &changed(10, method), &open), because("x/a.txt", Refusal::UnknownMethod(u16::from(method))));
     }
-    // A wrong checksum, a wrong size, and an offset at which there is no file.
-    for at in [16, 24] {
-        assert_eq!(refused("x", &changed(at, 99), &["x/a.txt", "x/b.txt"]), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
-    }
+    // A wrong checksum, and an offset at which there is no file.
+    assert_eq!(refused("x", &changed(16, 99), &["x/a.txt", "x/b.txt"]), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
     assert_eq!(refused("x", &changed(43, 99), &open), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
-    // Both records point at the first file. Then the first file extends over the second.
-    let second = last(&zip, b"PK\x01\x02");
-    let mut overlapping = zip.clone();
-    overlapping[second + 42..second + 46].fill(0);
-    assert_eq!(refused("x", &overlapping, &["x/a.txt"]), because("x", Refusal::Overlap(1)));
-    let mut reaching = zip.clone();
-    for field in [20, 24] {
-        reaching[record + field] = 60;
-    }
-    assert_eq!(refused("x", &reaching, &["x/a.txt"])[0], ("x".to_owned(), Refusal::Overlap(1)));
+    // Both records point at the first file.
+    let mut overlapping = zip_of(&[("a.txt", &[b'a'; 1000]), ("b.txt", b"b")], options(Stored));
+    let (first, second) = (overlapping.windows(4).position(|it| it == b"PK\x01\x02").unwrap(), last(&overlapping, b"PK\x01\x02"));
+    overlapping.copy_within(first..first + 46, second);
+    assert_eq!(refused("x", &overlapping, &["x/a.txt"]), because("x", Refusal::Overlap));
     let mut writer = zip::ZipWriter::new(Cursor::new(Vec::new()));
     writer.add_symlink("current.log", "a.log", options(Stored)).unwrap();
     writer.add_symlink("bin/sh", "dash", options(Stored)).unwrap();

@@ -4,38 +4,38 @@
 //! reader. Limits protect against decompression bombs.
 
 mod guard;
-mod gunzip;
-mod inflate;
+mod gzip;
 mod kind;
 mod name;
 mod payload;
 mod refusal;
-mod stream;
 mod tap;
 mod tar;
-mod tar_header;
-mod unxz;
+mod watch;
 mod zip;
-mod zip_directory;
-mod zip_front;
-mod zip_record;
 
-use std::cell::Cell;
-use std::io::Read;
+use std::io::{BufReader, Read};
 use std::ops::ControlFlow;
 
+use lzma_rust2::XzReader;
+
+use self::guard::{Guard, Meter};
+use self::gzip::Members;
+use self::kind::{Kind, kind, read_head};
+use self::name::{Name, printable_name};
+use self::tap::Tap;
+use self::tar::Bytes;
+use self::watch::Watch;
 use crate::ingest::link_format::saved_page::{is_html, is_page};
 use crate::ingest::origin::Origin;
-use guard::{Guard, Meter};
-use gunzip::Gunzip;
-use kind::{Kind, kind};
-use name::{Name, printable_name};
-use stream::{Content, Peeked, Stream, read_all};
-use tap::Tap;
-use unxz::Unxz;
 
 pub use guard::Limits;
 pub use refusal::{Damage, Refusal, Refused};
+
+/// The header of an xz file chooses how much memory its decoder takes. `xz -9` needs 65 MiB.
+const MAX_XZ_MEMORY_KIB: u32 = 256 << 10;
+/// How many compressed bytes are read at a time.
+const CHUNK_LEN: usize = 32 << 10;
 
 /// A file that is not an archive itself, with the archives around it.
 pub struct Packed<'a> {
@@ -67,13 +67,8 @@ pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, visit: &mut Visit
 
 /// Whether an input is a file, a page or a link that Porthole has shared.
 pub fn is_shared_file(origin: &dyn Origin) -> bool {
-    let mut head = [0; stream::HEAD];
-    let count = origin.read_at(0, &mut head).unwrap_or_default();
-    let head = head.get(..count).unwrap_or_default();
-    if is_html(head) {
-        return is_page(Peeked::new(&mut Tap::new(origin, &Meter::new(Limits::default()))).head());
-    }
-    kind(head) == Kind::Payload
+    let head = read_head(&mut Tap::new(origin, &Meter::new(Limits::default()))).unwrap_or_default();
+    if is_html(&head) { is_page(&head) } else { kind(&head) == Kind::Payload }
 }
 
 /// A file in an archive whose type is not known yet.
@@ -99,21 +94,20 @@ struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// Opens the top-level input, which supports the random access that a zip needs.
+    /// Opens the top-level input, which supports random access.
     fn input(&mut self, name: &str, origin: &dyn Origin) {
-        let (size, max_depth) = (origin.size(), self.meter.limits.depth);
         let mut tap = Tap::new(origin, self.meter);
-        let mut peeked = Peeked::new(&mut tap);
-        match kind(peeked.head()) {
-            Kind::Zip if max_depth > 0 => self.zip(name, origin, 1),
-            // A self-extracting archive is a program followed by a zip.
-            Kind::Plain if max_depth > 0 && zip_directory::ends_with_zip(origin, self.meter) => self.zip(name, origin, 1),
-            _ => self.open(name.to_owned(), &mut peeked, Some(size), 0, 0),
+        let Some(head) = read_head(&mut tap) else { return };
+        let may_open = self.meter.limits.depth > 0;
+        match kind(&head) {
+            Kind::Zip if may_open => self.zip(name, origin, 1),
+            Kind::Tar if may_open => self.tar(name, Bytes::Input(&mut Tap::new(origin, self.meter)), 1),
+            _ => self.open(name.to_owned(), &mut head.as_slice().chain(tap), Some(origin.size()), 0, 0),
         }
     }
 
     /// Opens a file from an archive.
-    fn entry(&mut self, file: File<'_>, content: &mut dyn Stream) {
+    fn entry(&mut self, file: File<'_>, content: &mut dyn Read) {
         match name::name(file.name) {
             Name::File(name) => self.open([file.archive, "/", &name].concat(), content, file.size, file.level, 0),
             Name::Nothing => {}
@@ -131,32 +125,37 @@ impl Walk<'_> {
     }
 
     /// Opens content that is nested in `level` archives; `layers` counts the layers of compression inside the innermost one.
-    fn open(&mut self, path: String, content: &mut dyn Stream, size: Option<u64>, level: u8, layers: u8) {
+    fn open(&mut self, path: String, content: &mut dyn Read, size: Option<u64>, level: u8, layers: u8) {
         let max_depth = self.meter.limits.depth;
-        let mut peeked = Peeked::new(content);
-        match kind(peeked.head()) {
+        let Some(head) = read_head(content) else { return };
+        let mut content = head.as_slice().chain(content);
+        let watch = Watch::default();
+        match kind(&head) {
             Kind::Gzip | Kind::Xz if layers >= max_depth => self.refuse(path, Refusal::TooDeep(max_depth)),
             Kind::Tar | Kind::Zip if level >= max_depth => self.refuse(path, Refusal::TooDeep(max_depth)),
-            Kind::Gzip => self.decompress(path, &mut Gunzip::new(&mut peeked), level, layers),
-            Kind::Xz => self.decompress(path, &mut Unxz::new(&mut peeked, &Cell::default()), level, layers),
-            Kind::Tar => self.tar(&path, &mut peeked, level + 1),
-            Kind::Zip => self.zip_in_stream(&path, &mut peeked, size, level + 1),
+            Kind::Gzip => {
+                let mut decoder = Members::new(BufReader::with_capacity(CHUNK_LEN, watch.over(&mut content)));
+                self.decompress(path, Guard::new(&mut decoder, self.meter, &watch), level, layers);
+            }
+            Kind::Xz => {
+                let mut decoder = XzReader::new_mem_limit(BufReader::new(watch.over(&mut content)), true, MAX_XZ_MEMORY_KIB);
+                self.decompress(path, Guard::new(&mut decoder, self.meter, &watch), level, layers);
+            }
+            Kind::Tar => self.tar(&path, Bytes::Stream(&mut content), level + 1),
+            Kind::Zip => self.zip_in_stream(&path, &mut content, size, level + 1),
             // A page among other files is usually the saved result of an earlier run, whose faults may be over.
-            Kind::Payload if path.contains('/') && is_page(peeked.head()) => self.refuse(path, Refusal::SavedPage),
-            Kind::Payload => self.payload(&path, &mut peeked),
-            // If reading failed before the first byte, there is no file.
-            Kind::Plain if peeked.failed => {}
+            Kind::Payload if path.contains('/') && is_page(&head) => self.refuse(path, Refusal::SavedPage),
+            Kind::Payload => self.payload(&path, &mut content),
             Kind::Plain => {
                 let path = (0..layers).fold(path, without_compression);
-                if (self.visit)(Packed { path, content: &mut Content(&mut peeked), size }).is_break() {
+                if (self.visit)(Packed { path, content: &mut content, size }).is_break() {
                     self.is_aborted = true;
                 }
             }
         }
     }
 
-    fn decompress(&mut self, path: String, decoder: &mut dyn Stream, level: u8, layers: u8) {
-        let mut guard = Guard::new(decoder, self.meter, None);
+    fn decompress(&mut self, path: String, mut guard: Guard<'_>, level: u8, layers: u8) {
         self.open(path.clone(), &mut guard, None, level, layers + 1);
         if let Some(why) = guard.fault {
             self.refuse(path, why);
@@ -164,7 +163,7 @@ impl Walk<'_> {
     }
 
     /// Opens a zip inside another archive. It is loaded into memory if it is not too large.
-    fn zip_in_stream(&mut self, path: &str, content: &mut dyn Stream, size: Option<u64>, level: u8) {
+    fn zip_in_stream(&mut self, path: &str, content: &mut dyn Read, size: Option<u64>, level: u8) {
         let limit = self.meter.limits.held;
         let free = limit.saturating_sub(self.held);
         let too_large = |length: u64| length > free;
@@ -205,6 +204,16 @@ impl Walk<'_> {
             self.unlisted += 1;
         }
     }
+}
+
+/// Reads at most that many bytes, as far as they exist and fit into memory; `expected` is the likely number.
+fn read_all(from: &mut dyn Read, max_count: u64, expected: u64) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    // Reserving avoids growth by doubling. If it fails, a smaller size may still fit.
+    let _ = bytes.try_reserve_exact(usize::try_from(expected.min(max_count)).unwrap_or_default());
+    // The reader reports its failure itself, and the bytes before it are valid.
+    let _ = from.take(max_count).read_to_end(&mut bytes);
+    bytes
 }
 
 /// A compressed file's name without the extension of the compression.

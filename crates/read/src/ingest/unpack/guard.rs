@@ -1,11 +1,10 @@
 //! Limits for unpacking, so that no archive can exhaust memory or take forever.
 
 use std::cell::Cell;
+use std::io::{self, Read};
 
-use flate2::Crc;
-
-use super::refusal::{Damage, Refusal};
-use super::stream::{Fault, Stream};
+use super::refusal::Refusal;
+use super::watch::{Watch, failure};
 
 /// The limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,63 +76,47 @@ impl Meter {
     }
 }
 
-/// The size and checksum that a zip declares for an entry.
-#[derive(Clone, Copy)]
-pub(crate) struct Declared {
-    pub size: u64,
-    pub crc: u32,
-}
-
 /// Enforces the limits on a decoder. The first fault ends the stream, and the creator of the guard reports it.
-pub(crate) struct Guard<'a> {
-    decoder: &'a mut dyn Stream,
+pub(super) struct Guard<'a> {
+    decoder: &'a mut dyn Read,
     meter: &'a Meter,
-    declared: Option<Declared>,
-    crc: Crc,
+    /// Watches what the decoder reads.
+    watch: &'a Watch,
     begun: u64,
     produced: u64,
+    has_failed: bool,
     /// Why it ended early. Faults of the layers below are reported there.
     pub fault: Option<Refusal>,
 }
 
 impl<'a> Guard<'a> {
-    pub(crate) fn new(decoder: &'a mut dyn Stream, meter: &'a Meter, declared: Option<Declared>) -> Self {
-        Self { decoder, meter, declared, crc: Crc::new(), begun: meter.consumed.get(), produced: 0, fault: None }
+    pub(super) fn new(decoder: &'a mut dyn Read, meter: &'a Meter, watch: &'a Watch) -> Self {
+        Self { decoder, meter, watch, begun: meter.consumed.get(), produced: 0, has_failed: false, fault: None }
     }
 
-    /// Checks the limits after a read. At the end of the stream, when `bytes` is empty, also verifies size and checksum.
-    fn check(&mut self, bytes: &[u8]) -> Option<Refusal> {
+    /// Checks the limits after a read.
+    fn check(&mut self, count: usize) -> Option<Refusal> {
         let limits = &self.meter.limits;
-        self.produced += bytes.len() as u64;
-        if self.meter.count_produced(bytes.len()) {
+        self.produced += count as u64;
+        if self.meter.count_produced(count) {
             return Some(Refusal::TooLarge(limits.total));
         }
         let consumed = (self.meter.consumed.get() - self.begun).saturating_add(limits.spare);
-        if self.produced > consumed.saturating_mul(limits.ratio) {
-            return Some(Refusal::Bomb(limits.ratio));
-        }
-        let declared = self.declared.as_ref()?;
-        self.crc.update(bytes);
-        let kept = !bytes.is_empty() || declared.size == self.produced && declared.crc == self.crc.sum();
-        (!kept).then_some(Refusal::Damaged(Damage::Corrupt))
+        (self.produced > consumed.saturating_mul(limits.ratio)).then_some(Refusal::Bomb(limits.ratio))
     }
 }
 
-impl Stream for Guard<'_> {
-    fn read(&mut self, into: &mut [u8]) -> Result<usize, Fault> {
-        if self.fault.is_some() || self.meter.exhausted() {
-            return Err(Fault::Noted);
-        }
-        if into.is_empty() {
-            return Ok(0);
+impl Read for Guard<'_> {
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        if self.has_failed || self.meter.exhausted() {
+            return Err(failure());
         }
         let read = self.decoder.read(into);
         self.fault = match read {
-            Ok(count) => self.check(into.get(..count).unwrap_or_default()),
-            Err(Fault::Noted) => None,
-            Err(Fault::Cut) => Some(Refusal::Damaged(Damage::Cut)),
-            Err(Fault::Corrupt) => Some(Refusal::Damaged(Damage::Corrupt)),
+            Ok(count) => self.check(count),
+            Err(_) => self.watch.damage().filter(|_| !self.meter.exhausted()).map(Refusal::Damaged),
         };
-        if self.fault.is_some() { Err(Fault::Noted) } else { read }
+        self.has_failed = read.is_err() || self.fault.is_some();
+        if self.has_failed { Err(failure()) } else { read }
     }
 }

@@ -1,13 +1,14 @@
 //! Opens a file or link that Porthole shared, and visits its texts like the files of an archive.
 
+use std::io::Read;
+
 use super::refusal::Refusal;
-use super::stream::{Stream, read_all};
-use super::{Packed, Walk};
+use super::{Packed, Walk, read_all};
 use crate::ingest::link_format::Payload;
 
 impl Walk<'_> {
     /// Opens a shared file, which is completely in memory.
-    pub(super) fn payload(&mut self, path: &str, content: &mut dyn Stream) {
+    pub(super) fn payload(&mut self, path: &str, content: &mut dyn Read) {
         let bytes = read_all(content, self.meter.limits.held, 0);
         let payload = match Payload::of_file(&bytes) {
             Ok(payload) => payload,

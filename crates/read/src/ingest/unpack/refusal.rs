@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::{Phrase, thousands};
 use porthole_base::phrase;
+use zip::CompressionMethod;
 
 use crate::ingest::link_format::flaw::Flaw;
 
@@ -38,8 +39,8 @@ pub enum Refusal {
     Sparse,
     /// A symbolic link, which is not followed.
     Link,
-    /// This many entries of a zip overlap others.
-    Overlap(u32),
+    /// The files of a zip claim more bytes than it has.
+    Overlap,
     /// A shared file or link was damaged on the way.
     Payload(Flaw),
     /// It is damaged.
@@ -105,7 +106,7 @@ impl Refusal {
             Self::UnknownMethod(method) => phrase!(
                 "Compression with {method} is not supported. Extract the archive and open the files inside.",
                 "它使用 {method} 压缩，这里无法读取。请先解压，再打开其中的文件。",
-                method = method_name(method),
+                method = CompressionMethod::name_from_u16(method),
             ),
             Self::UnknownType(kind) => phrase!(
                 "Skipped: unknown tar entry type ({kind}).",
@@ -120,10 +121,9 @@ impl Refusal {
                 "Symbolic links are not followed. If the link's target is not in the archive, add it separately.",
                 "它是符号链接，这里不会跟随链接。如果它指向的文件不在压缩包中，请另行添加。",
             ),
-            Self::Overlap(count) => phrase!(
-                "Skipped {count} overlapping ‹entry|entries›: this archive may be a zip bomb.",
-                "已跳过 {count} 个数据重叠的条目：该压缩包可能是 zip 炸弹。",
-                count = thousands(u64::from(count)),
+            Self::Overlap => phrase!(
+                "Reading stopped: the files in this zip overlap, so it is corrupt or a zip bomb.",
+                "读取已停止：该 zip 中的文件数据相互重叠，它已损坏或是 zip 炸弹。",
             ),
             Self::Payload(flaw) => flaw.phrase(),
             Self::SavedPage => phrase!(
@@ -154,26 +154,11 @@ impl Damage {
                 "它已损坏：数据或校验和有误。此前的内容已经读取，但不一定正确。",
             ),
             Self::NoDirectory => phrase!(
-                "The zip's central directory is missing or corrupt, possibly after an interrupted download. The files that could \
-            be recovered were read.",
-                "该 zip 末尾的文件目录缺失或损坏，可能是下载中断所致。不依赖目录就能找到的文件已经读取。",
+                "The zip is truncated or corrupt: its list of files cannot be read. Download it again, or repair it with `zip -FF`.",
+                "该 zip 不完整或已损坏：无法读取其中的文件列表。请重新下载，或用 `zip -FF` 修复。",
             ),
         }
     }
-}
-
-/// The common name of a zip method.
-fn method_name(method: u16) -> String {
-    let name = match method {
-        9 => "Deflate64",
-        12 => "bzip2",
-        14 => "LZMA",
-        93 | 20 => "Zstandard",
-        95 => "XZ",
-        98 => "PPMd",
-        _ => return "zip method ".to_owned() + &method.to_string(),
-    };
-    name.to_owned()
 }
 
 /// A size in the largest unit that gives at least 1.
