@@ -182,7 +182,7 @@ fn licences_are_printed() {
     let output = run(&["licenses"]);
     assert_eq!(output.status.code(), Some(0));
     let (text, zh) = (out(&output), out(&run(&["--lang", "zh", "licences"])));
-    for part in [env!("CARGO_PKG_VERSION"), "Rust standard library", "lexopt ", "Permission is hereby granted"] {
+    for part in [env!("CARGO_PKG_VERSION"), "Rust standard library", "clap ", "Permission is hereby granted"] {
         assert!(text.contains(part) && zh.contains(part), "{part}");
     }
     assert!(text.contains("Third-party") && zh.contains("第三方"), "{text}");

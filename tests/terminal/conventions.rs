@@ -11,7 +11,8 @@ const PODS: &[u8] = b"NAME    READY   STATUS             RESTARTS   AGE\nweb-1  
 /// The first words of the rows under a heading of the help.
 fn terms(help: &str, heading: &str) -> Vec<String> {
     let rows = help.lines().skip_while(|line| *line != heading).skip(1).take_while(|line| !line.is_empty());
-    let terms = rows.filter(|line| !line.starts_with("   ")).filter_map(|line| line.split_whitespace().find(|word| !word.ends_with(',')));
+    let terms =
+        rows.filter(|line| !line.starts_with("       ")).filter_map(|line| line.split_whitespace().find(|word| !word.ends_with(',')));
     terms.map(str::to_owned).collect()
 }
 

@@ -1,16 +1,17 @@
-//! Arguments → the command and its options. Options may come before or after the command.
-//!
-//! clap does not parse them, because its error messages exist only in English and it cannot wrap Chinese help.
+//! Arguments → the command and its options. Options may come before or after the command, and errors are in both languages.
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::path::Path;
 
-use lexopt::Arg;
+use clap::ArgMatches;
+use clap::error::{ContextKind, ErrorKind};
+use clap::parser::ValueSource;
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_export::clean::printable;
 
 use crate::commands::{self, COMMANDS, Command, about, collect, diagnose, explain, open};
+use crate::definition::{WORDS, words};
 use crate::flags::{COMMON, Flag, LANG, VERSION, Value};
 use crate::options::Options;
 use crate::typos::{nearest, with_suggestion};
@@ -18,31 +19,30 @@ use crate::typos::{nearest, with_suggestion};
 /// The most characters of an argument that an error message repeats.
 const MAX_QUOTED: usize = 200;
 
-/// An option as it was typed, with its dashes.
-struct Typed {
-    name: String,
-    value: Option<OsString>,
-}
-
-/// Fills in `options`, and returns the command to run. The language is set even if the arguments are invalid.
+/// Fills in `options`, and returns the command to run. The language is set even if a later argument is invalid.
 pub(crate) fn read(arguments: &[OsString], options: &mut Options) -> Result<&'static Command, Phrase> {
-    let (mut words, typed) = split(arguments);
-    for language in typed.iter().filter(|it| LANG.is_named(&it.name)) {
-        apply(&LANG, language, options)?;
-    }
-    let named = words.first().and_then(|word| commands::named(&word.to_string_lossy()));
+    // The first word names the command, and only the options of all commands show which word that is.
+    let mut every: Vec<&Flag> = COMMANDS.iter().flat_map(|command| flags_of(command.flags)).collect();
+    every.sort_by_key(|flag| flag.long);
+    every.dedup_by_key(|flag| flag.long);
+    let (arguments, explained) = without_explained_flags(arguments);
+    let general = parser(&every, options).ignore_errors(true).try_get_matches_from(&arguments).unwrap_or_default();
+    apply(&[&LANG], &general, options)?;
+
+    options.words = values(&general, WORDS).map(OsStr::to_owned).chain(explained).collect();
+    let named = options.words.first().and_then(|word| commands::named(&word.to_string_lossy()));
     if named.is_some() {
-        words.remove(0);
+        options.words.remove(0);
     }
-    let command = named.map_or_else(|| implied(&words, options.is_plugin), Ok);
-    let is_general = named.is_none() && words.is_empty() && !options.is_plugin;
+    let command = named.map_or_else(|| implied(&options.words, options.is_plugin), Ok);
+    let is_general = named.is_none() && options.words.is_empty() && !options.is_plugin;
     options.command = command.as_ref().ok().filter(|_| !is_general).map_or("", |it| it.name);
-    options.words = words;
-    let own = command.as_ref().map_or(&[][..], |it| it.flags);
-    let applied = typed.iter().try_for_each(|it| match find_flag(own, &it.name) {
-        Some(flag) => apply(flag, it, options),
-        None => Err(unknown_option(&it.name, own)),
-    });
+
+    let own: Vec<&Flag> = flags_of(command.as_ref().map_or(&[], |it| it.flags)).collect();
+    let applied = match parser(&own, options).try_get_matches_from(arguments) {
+        Ok(matches) => apply(&own, &matches, options),
+        Err(error) => Err(usage_problem(&error, &own)),
+    };
     if command.is_ok() || options.help || options.version {
         applied.map_err(|problem| options.usage_error(&problem))?;
     }
@@ -58,42 +58,35 @@ pub(crate) fn read(arguments: &[OsString], options: &mut Options) -> Result<&'st
     command.map_err(|problem| options.usage_error(&problem))
 }
 
-/// The option with this name, among those of a command and those that every command has.
-fn find_flag(own: &'static [Flag], name: &str) -> Option<&'static Flag> {
-    own.iter().chain(COMMON).chain([&VERSION]).find(|flag| flag.is_named(name))
+/// The options of a command, and those that every command has.
+fn flags_of(own: &'static [Flag]) -> impl Iterator<Item = &'static Flag> {
+    own.iter().chain(COMMON).chain([&VERSION])
 }
 
-/// Separates the options from the other words.
-fn split(arguments: &[OsString]) -> (Vec<OsString>, Vec<Typed>) {
-    let (mut words, mut typed) = (Vec::<OsString>::new(), Vec::new());
-    let mut parser = lexopt::Parser::from_args(arguments);
-    // lexopt fails only for a value that was not consumed, and every value is consumed below.
-    while let Ok(Some(argument)) = parser.next() {
-        let name = match argument {
-            Arg::Value(word) => {
-                words.push(word);
-                continue;
-            }
-            Arg::Short(letter) => format!("-{letter}"),
-            Arg::Long(name) => format!("--{name}"),
-        };
-        let is_long = name.starts_with("--");
-        // In `porthole explain --kubeconfig`, the flag is the name to explain.
-        let is_option = find_flag(explain::EXPLAIN.flags, &name).is_some();
-        if is_long && words.first().is_some_and(|it| it == explain::EXPLAIN.name) && !is_option {
-            drop(parser.optional_value());
-            words.push(name.into());
-            continue;
+fn parser(flags: &[&Flag], options: &Options) -> clap::Command {
+    options.definition().with_options("porthole", flags.iter().copied()).no_binary_name(true).arg(words())
+}
+
+fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a OsStr> + use<'a> {
+    let is_typed = matches.try_contains_id(id).is_ok() && matches.value_source(id) == Some(ValueSource::CommandLine);
+    is_typed.then(|| matches.get_raw(id)).flatten().into_iter().flatten()
+}
+
+/// In `porthole explain kubelet --kubeconfig`, the flag is the name to explain. Returns the other arguments, and such names.
+fn without_explained_flags(arguments: &[OsString]) -> (Vec<OsString>, Vec<OsString>) {
+    let (mut others, mut names) = (Vec::<OsString>::new(), Vec::new());
+    for argument in arguments {
+        let text = argument.to_string_lossy();
+        let name = text.split('=').next().unwrap_or_default();
+        let is_foreign = name.len() > 2 && name.starts_with("--") && !flags_of(explain::EXPLAIN.flags).any(|flag| flag.is_named(name));
+        let command = others.iter().find_map(|word| commands::named(word.to_str()?));
+        if is_foreign && command.is_some_and(|command| command.name == explain::EXPLAIN.name) {
+            names.push(name.into());
+        } else {
+            others.push(argument.clone());
         }
-        let value = match COMMANDS.iter().find_map(|command| find_flag(command.flags, &name)).map(|it| it.value) {
-            // The rest of `-Ao` is another option.
-            Some(Value::None) if parser.clone().next().is_ok() => None,
-            Some(Value::None) | None => parser.optional_value(),
-            Some(_) => parser.value().ok(),
-        };
-        typed.push(Typed { name, value });
     }
-    (words, typed)
+    (others, names)
 }
 
 /// The command for arguments that do not name one.
@@ -110,29 +103,47 @@ fn implied(words: &[OsString], is_plugin: bool) -> Result<&'static Command, Phra
     Err(with_suggestion(problem, nearest(&word, COMMANDS.iter().map(|it| it.name))))
 }
 
-fn apply(flag: &Flag, typed: &Typed, options: &mut Options) -> Result<(), Phrase> {
-    let option = typed.name.as_str();
-    let value = match (flag.value, &typed.value) {
-        (Value::None, None) => Ok(OsString::new()),
-        (Value::None, Some(_)) => Err(phrase!("{option} does not take a value", "{option} 不接受取值", option = option)),
-        (_, None) => Err(phrase!("{option} requires a value", "{option} 需要一个值", option = option)),
-        (_, Some(value)) => Ok(value.clone()),
-    }?;
-    (flag.apply)(options, &value).map_err(|expected| {
-        let given = printable(&value.to_string_lossy(), MAX_QUOTED);
-        let choices = if let Value::OneOf(names) = flag.value { names() } else { Vec::new() };
-        let problem = phrase!(
-            "{option} expects {expected}, not \"{given}\"",
-            "{option} 的取值是 {expected}，而不是 \"{given}\"",
-            option = option,
-            expected = expected,
-            given = given.as_str(),
-        );
-        with_suggestion(problem, nearest(&given, choices))
-    })
+/// Applies the options in the order in which they were typed, because two can set the same field.
+fn apply(flags: &[&Flag], matches: &ArgMatches, options: &mut Options) -> Result<(), Phrase> {
+    let mut typed = Vec::new();
+    for flag in flags {
+        for (number, value) in values(matches, flag.long).enumerate() {
+            typed.push((matches.indices_of(flag.long).and_then(|mut indices| indices.nth(number)), flag, value));
+        }
+    }
+    typed.sort_by_key(|(index, ..)| *index);
+    for (_, flag, value) in typed {
+        (flag.apply)(options, value).map_err(|expected| unexpected_value(flag, value, expected))?;
+    }
+    Ok(())
 }
 
-fn unknown_option(name: &str, own: &[Flag]) -> Phrase {
+fn unexpected_value(flag: &Flag, value: &OsStr, expected: Phrase) -> Phrase {
+    let given = printable(&value.to_string_lossy(), MAX_QUOTED);
+    let choices = if let Value::OneOf(names) = flag.value { names() } else { Vec::new() };
+    let problem = phrase!(
+        "--{option} expects {expected}, not \"{given}\"",
+        "--{option} 的取值是 {expected}，而不是 \"{given}\"",
+        option = flag.long,
+        expected = expected,
+        given = given.as_str(),
+    );
+    with_suggestion(problem, nearest(&given, choices))
+}
+
+/// clap's own messages exist only in English.
+fn usage_problem(error: &clap::Error, own: &[&Flag]) -> Phrase {
+    let argument = error.get(ContextKind::InvalidArg).map_or_default(ToString::to_string);
+    let option = argument.split([' ', '=']).next().unwrap_or_default();
+    match error.kind() {
+        ErrorKind::UnknownArgument => unknown_option(option, own),
+        ErrorKind::TooManyValues => phrase!("{option} does not take a value", "{option} 不接受取值", option = option),
+        ErrorKind::InvalidValue => phrase!("{option} requires a value", "{option} 需要一个值", option = option),
+        other => Phrase::untranslated(other.to_string()),
+    }
+}
+
+fn unknown_option(name: &str, own: &[&Flag]) -> Phrase {
     let option = printable(name, MAX_QUOTED);
     let owners: Vec<&str> = COMMANDS.iter().filter(|it| it.flags.iter().any(|flag| flag.is_named(name))).map(|it| it.name).collect();
     if !owners.is_empty() {
@@ -144,7 +155,7 @@ fn unknown_option(name: &str, own: &[Flag]) -> Phrase {
             commands = commands
         );
     }
-    let suggestion = nearest(name, own.iter().chain(COMMON).map(|it| it.long).chain(["version"])).map(|long| format!("--{long}"));
+    let suggestion = nearest(name, own.iter().map(|it| it.long)).map(|long| format!("--{long}"));
     with_suggestion(phrase!("unknown option {option}", "没有 {option} 这个选项", option = option), suggestion.as_deref())
 }
 
@@ -177,6 +188,12 @@ mod tests {
     }
 
     #[test]
+    fn the_last_option_counts() {
+        assert_eq!(parse("a.txt --json -o markdown").1.format, Format::Markdown);
+        assert_eq!(parse("a.txt -o text -o markdown --json").1.format, Format::Json);
+    }
+
+    #[test]
     fn the_command_is_named_or_implied() {
         for (line, expected) in [
             ("", "diagnose"),
@@ -194,6 +211,7 @@ mod tests {
             ("diagnose a -V", "version a"),
             ("--format svg draw a", "draw a"),
             ("licences", "licenses"),
+            ("diagnose -v -v --mask explain -- --odd", "diagnose --odd"),
             ("explain kubelet --kubeconfig --lang zh", "explain kubelet --kubeconfig"),
         ] {
             assert_eq!(parse(line).0, Ok(expected.to_owned()), "{line}");

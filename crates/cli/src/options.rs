@@ -14,6 +14,9 @@ use porthole_redact::aliases::HideOptions;
 use porthole_redact::masks::Masks;
 use porthole_share::outgoing::contents::Scope;
 
+use crate::definition::Definition;
+use crate::output::width;
+
 /// A field is named after the option that sets it; see `flags.rs`.
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 #[derive(Clone, Debug, Default)]
@@ -93,6 +96,10 @@ impl Options {
     /// What the user types to start the program.
     pub(crate) fn program(&self) -> &'static str {
         if self.is_plugin { "kubectl porthole" } else { "porthole" }
+    }
+
+    pub(crate) fn definition(&self) -> Definition {
+        Definition { program: self.program(), lang: self.lang, width: width() }
     }
 
     /// The words after the first `skipped`, as at least one path.

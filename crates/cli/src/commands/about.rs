@@ -6,7 +6,6 @@ use porthole_export::about;
 use porthole_export::wrap::wrap;
 
 use super::{COMMANDS, Command, Operands, named};
-use crate::help;
 use crate::options::Options;
 use crate::output::{print, width};
 
@@ -62,11 +61,11 @@ fn command_names() -> Vec<&'static str> {
 }
 
 fn show_help(options: &Options) -> Result<u8, Phrase> {
-    let sections = match options.words.first().and_then(|word| named(&word.to_string_lossy())) {
-        Some(command) => help::of_command(command, options.program(), options.lang),
-        None => help::general(options.program(), options.lang),
+    let mut described = match options.words.first().and_then(|word| named(&word.to_string_lossy())) {
+        Some(command) => options.definition().of_command(command),
+        None => options.definition().general(),
     };
-    print(&help::render(&sections, options.lang, width())).map(|()| 0)
+    print(&described.render_help().to_string()).map(|()| 0)
 }
 
 fn show_licences(options: &Options) -> Result<u8, Phrase> {

@@ -1,17 +1,21 @@
 //! `porthole completions` and `porthole man`, both generated from the definitions of the commands.
 
-use clap::{Arg, ArgAction, ValueEnum, ValueHint};
+use std::io::{self, Write};
+
+use clap::ValueEnum;
 use clap_complete::Shell;
-use porthole_base::i18n::{Lang, Phrase};
+use clap_mangen::Man;
+use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
 
 use super::{COMMANDS, Command, Operands, diagnose};
-use crate::flags::{COMMON, Flag, VERSION, Value};
-use crate::manual::manual;
+use crate::definition::{Definition, WORDS};
 use crate::options::Options;
 use crate::output::print;
 
 const SHELLS: [&str; 5] = ["bash", "zsh", "fish", "powershell", "elvish"];
+/// The width of the tables in the manual page, which `man` indents.
+const MANUAL_WIDTH: usize = 70;
 
 pub(crate) const COMPLETIONS: Command = Command {
     name: "completions",
@@ -35,7 +39,7 @@ pub(crate) const MAN: Command = Command {
     flags: &[],
     tables: &[],
     examples: &["porthole man > ~/.local/share/man/man1/porthole.1"],
-    run: |options| print(&manual(options.lang)).map(|()| 0),
+    run: man,
 };
 
 fn completions(options: &Options) -> Result<u8, Phrase> {
@@ -46,33 +50,39 @@ fn completions(options: &Options) -> Result<u8, Phrase> {
             shells = SHELLS.join(", ")
         ))
     })?;
+    // A shell shows each description on one line. Without a command, the options are those of `diagnose`.
+    let definition = Definition { width: usize::MAX, ..options.definition() };
+    let mut described = definition.general().args(diagnose::DIAGNOSE.flags.iter().map(|flag| definition.option(flag)));
     let mut script = Vec::new();
-    clap_complete::generate(shell, &mut described(options.lang), "porthole", &mut script);
+    clap_complete::generate(shell, &mut described, "porthole", &mut script);
     print(&String::from_utf8_lossy(&script)).map(|()| 0)
 }
 
-/// The commands in the form that `clap_complete` reads.
-fn described(lang: Lang) -> clap::Command {
-    let bare = |name| clap::Command::new(name).disable_help_flag(true).disable_help_subcommand(true);
-    let subcommand = |it: &&Command| {
-        let operands = match it.operands {
-            Operands::None => None,
-            Operands::Paths(_) => Some(Arg::new("path").num_args(0..).value_hint(ValueHint::AnyPath)),
-            Operands::Named(_) => Some(Arg::new("name").num_args(0..).value_hint(ValueHint::Other)),
-            Operands::OneOf(_, names) => Some(Arg::new("name").value_parser(names())),
-        };
-        bare(it.name).about(it.summary.get(lang)).args(it.flags.iter().chain(COMMON).map(|flag| option(flag, lang))).args(operands)
-    };
-    let implied = diagnose::DIAGNOSE.flags.iter().chain(COMMON).chain([&VERSION]);
-    bare("porthole").args(implied.map(|flag| option(flag, lang))).subcommands(COMMANDS.iter().map(subcommand))
+fn man(options: &Options) -> Result<u8, Phrase> {
+    let definition = Definition { program: "porthole", lang: options.lang, width: MANUAL_WIDTH };
+    print(&manual(definition).map_err(|error| Phrase::untranslated(error.to_string()))?).map(|()| 0)
 }
 
-fn option(flag: &Flag, lang: Lang) -> Arg {
-    let option = Arg::new(flag.long).long(flag.long).short(flag.short).help(flag.help.get(lang));
-    match flag.value {
-        Value::None => option.action(ArgAction::SetTrue),
-        Value::Named(_) => option.action(ArgAction::Append).value_hint(ValueHint::Other),
-        Value::File => option.action(ArgAction::Append).value_hint(ValueHint::FilePath),
-        Value::OneOf(names) => option.value_parser(names()),
+/// One page for the program, with a section for each command.
+fn manual(definition: Definition) -> io::Result<String> {
+    let general = Man::new(definition.general()).title("PORTHOLE").source(concat!("porthole ", env!("CARGO_PKG_VERSION")));
+    let mut page = Vec::new();
+    general.render_title(&mut page)?;
+    general.render_name_section(&mut page)?;
+    write!(page, ".nh\n.ad l\n{}", sections(&general)?)?;
+    for command in COMMANDS {
+        let sections = sections(&Man::new(definition.of_command(command).bin_name("porthole").mut_arg(WORDS, |words| words.hide(true))))?;
+        write!(page, ".SH \"porthole {}\"\n{}", command.name, sections.replace("\n.SH ", "\n.SS "))?;
     }
+    Ok(String::from_utf8_lossy(&page).into_owned())
+}
+
+fn sections(man: &Man) -> io::Result<String> {
+    let mut roff = Vec::new();
+    man.render_synopsis_section(&mut roff)?;
+    man.render_description_section(&mut roff)?;
+    man.render_options_section(&mut roff)?;
+    man.render_extra_section(&mut roff)?;
+    // The tables and the examples have their own headings.
+    Ok(String::from_utf8_lossy(&roff).replace(".SH EXTRA", ".PP"))
 }
