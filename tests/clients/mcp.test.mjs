@@ -102,3 +102,9 @@ test('a batch is answered, and an unknown revision is refused', () => {
   const [first, second] = JSON.parse(execFileSync(PROGRAM, ['mcp', COLLECTION], { input: JSON.stringify(batch), stdio: 'pipe' }).toString());
   assert.deepEqual([first.result, second.error.code], [{}, -32022]);
 });
+
+test('a request without a handshake must name the capabilities of the client', () => {
+  const request = { id: 1, method: 'tools/list', params: { _meta: { 'io.modelcontextprotocol/protocolVersion': '2026-07-28' } } };
+  const reply = JSON.parse(execFileSync(PROGRAM, ['mcp', COLLECTION], { input: JSON.stringify(request), stdio: 'pipe' }).toString());
+  assert.equal(reply.error.code, -32602);
+});

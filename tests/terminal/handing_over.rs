@@ -57,7 +57,7 @@ fn the_mcp_server_goes_on_after_a_malformed_request() {
     let replies: Vec<serde_json::Value> = replies.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
     let codes: Vec<Option<i64>> = replies.iter().map(|it| it["error"]["code"].as_i64()).collect();
     assert_eq!(codes, [Some(-32_700), Some(-32_600), Some(-32_600), Some(-32_601), None]);
-    assert_eq!(replies[4]["id"], 2);
+    assert_eq!((replies[0].get("id"), &replies[4]["id"]), (None, &2.into()));
 }
 
 #[test]

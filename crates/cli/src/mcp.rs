@@ -15,6 +15,8 @@ use self::tools::Tools;
 const STATELESS_VERSION: &str = "2026-07-28";
 /// The revisions that begin with `initialize`, the newest first.
 const VERSIONS: [&str; 4] = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"];
+/// The field of `_meta` that every request of the stateless revision must have.
+const CAPABILITIES: &str = "io.modelcontextprotocol/clientCapabilities";
 const MAX_REQUEST_BYTES: u64 = 1 << 20;
 
 const PARSE_ERROR: i32 = -32_700;
@@ -74,6 +76,9 @@ fn answer(tools: &Tools<'_>, request: &Value) -> Option<Value> {
         let error = json!({ "code": UNSUPPORTED_VERSION, "message": "Unsupported protocol version.", "data": data });
         return Some(json!({ "jsonrpc": "2.0", "id": id, "error": error }));
     }
+    if version.is_some_and(|version| version == STATELESS_VERSION) && !param("_meta").get(CAPABILITIES).is_some_and(Value::is_object) {
+        return Some(error(id, INVALID_PARAMS, &format!("The request lacks {CAPABILITIES}.")));
+    }
     let server = json!({ "name": "porthole", "version": env!("CARGO_PKG_VERSION") });
     let mut result = match method {
         "server/discover" => json!({
@@ -108,6 +113,8 @@ fn answer(tools: &Tools<'_>, request: &Value) -> Option<Value> {
     Some(json!({ "jsonrpc": "2.0", "id": id, "result": result }))
 }
 
+/// An error for a request without a readable id has no id either.
 fn error(id: &Value, code: i32, message: &str) -> Value {
-    json!({ "jsonrpc": "2.0", "id": id, "error": { "code": code, "message": message } })
+    let error = json!({ "code": code, "message": message });
+    if id.is_null() { json!({ "jsonrpc": "2.0", "error": error }) } else { json!({ "jsonrpc": "2.0", "id": id, "error": error }) }
 }
