@@ -70,7 +70,9 @@ function crates(manifest, features, targets, env) {
   // Crates used only while compiling are not part of the result. A crate with a path is our own, or the standard library's.
   const tree = run('cargo', ['tree', '--edges=normal,no-proc-macro', '--prefix=none', '--format={p}', ...what], env);
   const linked = new Set(tree.split('\n').flatMap((it) => (it.includes('/') ? [] : it.replace(' v', ' ').replace(' (*)', ''))));
-  const about = run('cargo', ['about', 'generate', '--offline', '--fail', '--format=json', '--config=packaging/licences/about.toml', ...what], env);
+  // cargo-about does not know that the page has vector instructions. It finds the crates for those on x86.
+  const options = ['--offline', '--fail', '--format=json', '--config=packaging/licences/about.toml', '--target=x86_64-unknown-linux-gnu'];
+  const about = run('cargo', ['about', 'generate', ...options, ...what], env);
   if (!about) process.exit(1);
   /** @type {{ id: string, text: string, used_by: { crate: { name: string, version: string, authors: string[], manifest_path: string } }[] }[]} */
   const licences = JSON.parse(about).licenses;
