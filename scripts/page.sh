@@ -15,7 +15,7 @@ show_progress() {
   done
 }
 
-say "1 of 2: compiling. The first build takes 8 to 11 minutes on two slow cores, and less on more."
+say "1 of 2: compiling. The first build takes 5 to 10 minutes on two slow cores, and less on more."
 show_progress &
 progress=$!
 trap 'kill $progress' EXIT

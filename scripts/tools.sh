@@ -62,7 +62,7 @@ install_wasm_bindgen() {
   [ "$(version_of wasm-bindgen)" = "$version" ] && return
   root=$cache/wasm-bindgen-$version
   if [ ! -x "$root/bin/wasm-bindgen" ]; then
-    say "wasm-bindgen $version: connects the WebAssembly to the browser; compiling it takes 3 minutes on one core"
+    say "wasm-bindgen $version: connects the WebAssembly to the browser; compiling it takes 2 minutes on one core"
     compile "$root" --path packaging/bindgen --example bindgen-driver --profile bindgen
     ln -sf bindgen-driver "$root/bin/wasm-bindgen"
   fi
