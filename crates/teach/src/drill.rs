@@ -5,9 +5,9 @@
 //! is derived from the impact of the fault.
 //!
 //! ```
-//! use crate::drill::Drill;
-//! use crate::drill::kubectl::Kubectl;
 //! use porthole_base::phrase;
+//! use porthole_teach::drill::Drill;
+//! use porthole_teach::drill::kubectl::Kubectl;
 //!
 //! let pods = "$ kubectl get pods -n shop\nNAME     READY   STATUS             RESTARTS       AGE\ncart-1   0/1     CrashLoopBackOff   12 (2m ago)    1h\n";
 //! let drill = Drill::new(&[("pods.txt", pods)], Some(phrase!("The cart is gone", "购物车不见了")), None);
