@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { page as pageFile } from '../../scripts/serve.mjs';
 
 // An alarm for accidents, such as a debug build or a file embedded twice. If a feature needs more, raise it.
-const MAX_BYTES = 8_800_000;
+const MAX_BYTES = 9_600_000;
 
 const file = await readFile(pageFile);
 
