@@ -75,14 +75,15 @@ fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a OsS
 /// In `porthole explain kubelet --kubeconfig`, the flag is the name to explain. Returns the other arguments, and such names.
 fn without_explained_flags(arguments: &[OsString]) -> (Vec<OsString>, Vec<OsString>) {
     let (mut others, mut names) = (Vec::<OsString>::new(), Vec::new());
+    let mut command: Option<&Command> = None;
     for argument in arguments {
         let text = argument.to_string_lossy();
         let name = text.split('=').next().unwrap_or_default();
         let is_foreign = name.len() > 2 && name.starts_with("--") && !flags_of(explain::EXPLAIN.flags).any(|flag| flag.is_named(name));
-        let command = others.iter().find_map(|word| commands::named(word.to_str()?));
         if is_foreign && command.is_some_and(|command| command.name == explain::EXPLAIN.name) {
             names.push(name.into());
         } else {
+            command = command.or_else(|| commands::named(&text));
             others.push(argument.clone());
         }
     }
