@@ -1,9 +1,12 @@
 //! Replaces known values wherever they appear as whole words. The time for a line does not grow with the number of values.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
-use crate::replace_ranges;
+use aho_corasick::{AhoCorasick, AhoCorasickKind};
+
+use crate::{MASK, replace_ranges};
 
 /// Shorter values appear by chance.
 const MIN_LEN: usize = 4;
@@ -11,16 +14,16 @@ const MIN_LEN: usize = 4;
 #[derive(Clone, Debug, Default)]
 pub struct Literals {
     replacements: BTreeMap<String, String>,
-    /// The lengths of the values, by their first bytes.
-    lengths: BTreeMap<[u8; MIN_LEN], BTreeSet<usize>>,
+    /// Built at the first use. It fails only for values of several gigabytes.
+    searcher: OnceLock<Option<AhoCorasick>>,
 }
 
 impl Literals {
     /// A value keeps its first replacement.
     pub fn insert(&mut self, value: &str, replacement: &str) {
-        if let Some(start) = value.as_bytes().first_chunk() {
-            self.lengths.entry(*start).or_default().insert(value.len());
+        if value.len() >= MIN_LEN {
             self.replacements.entry(value.to_owned()).or_insert_with(|| replacement.to_owned());
+            self.searcher.take();
         }
     }
 
@@ -32,26 +35,28 @@ impl Literals {
         if self.is_empty() {
             return text;
         }
-        let edits: Vec<_> = (0..text.len()).filter_map(|at| self.found_at(&text, at).map(|(end, new)| (at..end, new.into()))).collect();
-        if edits.is_empty() { text } else { Cow::Owned(replace_ranges(&text, edits).into_owned()) }
-    }
-
-    /// The end and the replacement of the longest value that begins at an offset.
-    fn found_at(&self, text: &str, at: usize) -> Option<(usize, &str)> {
-        let (before, rest) = text.split_at_checked(at)?;
-        if before.as_bytes().last().is_some_and(u8::is_ascii_alphanumeric) && !before.ends_with("\\n") {
-            return None;
+        // The default for a few values is a DFA, which is slow to build for long tokens.
+        let build = || AhoCorasick::builder().kind(Some(AhoCorasickKind::ContiguousNFA)).build(self.replacements.keys()).ok();
+        let Some(searcher) = self.searcher.get_or_init(build) else { return MASK.into() };
+        // Matches come in the order of their ends, so the longest value at each offset remains.
+        let mut edits = BTreeMap::new();
+        for found in searcher.find_overlapping_iter(text.as_bytes()) {
+            if let (Some(before), Some(value), Some(after)) = (text.get(..found.start()), text.get(found.range()), text.get(found.end()..))
+                && stands_alone(before, value, after)
+                && let Some(replacement) = self.replacements.get(value)
+            {
+                edits.insert(found.start(), (found.range(), replacement.into()));
+            }
         }
-        self.lengths.get(rest.as_bytes().first_chunk::<MIN_LEN>()?)?.iter().rev().find_map(|length| {
-            let (value, after) = rest.split_at_checked(*length)?;
-            let replacement = self.replacements.get(value)?;
-            stands_alone(before, value, after).then_some((at + length, replacement.as_str()))
-        })
+        if edits.is_empty() { text } else { Cow::Owned(replace_ranges(&text, edits.into_values().collect()).into_owned()) }
     }
 }
 
 /// An ordinary word does not count as a key, or inside a name or a path.
 fn stands_alone(before: &str, value: &str, after: &str) -> bool {
+    if before.ends_with(|c: char| c.is_ascii_alphanumeric()) && !before.ends_with("\\n") {
+        return false;
+    }
     let begins_word = |text: &str| text.starts_with(|c: char| c.is_ascii_alphanumeric());
     if !value.bytes().all(|byte| byte.is_ascii_lowercase()) {
         return !begins_word(after);
