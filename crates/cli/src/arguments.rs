@@ -11,7 +11,7 @@ use porthole_base::phrase;
 use porthole_export::clean::printable;
 
 use crate::commands::{self, COMMANDS, Command, about, collect, diagnose, explain, open};
-use crate::definition::{WORDS, words};
+use crate::definition::{WORDS, bare_command, bare_option, words};
 use crate::flags::{COMMON, Flag, LANG, VERSION, Value};
 use crate::options::Options;
 use crate::typos::{nearest, with_suggestion};
@@ -25,11 +25,10 @@ pub(crate) fn read(arguments: &[OsString], options: &mut Options) -> Result<&'st
     let mut every: Vec<&Flag> = COMMANDS.iter().flat_map(|command| flags_of(command.flags)).collect();
     every.sort_by_key(|flag| flag.long);
     every.dedup_by_key(|flag| flag.long);
-    let (arguments, explained) = without_explained_flags(arguments);
-    let general = parser(&every, options).ignore_errors(true).try_get_matches_from(&arguments).unwrap_or_default();
+    let general = parser(&every).ignore_errors(true).try_get_matches_from(arguments).unwrap_or_default();
     apply(&[&LANG], &general, options)?;
 
-    options.words = values(&general, WORDS).map(OsStr::to_owned).chain(explained).collect();
+    options.words = values(&general, WORDS).map(OsStr::to_owned).collect();
     let named = options.words.first().and_then(|word| commands::named(&word.to_string_lossy()));
     if named.is_some() {
         options.words.remove(0);
@@ -39,8 +38,15 @@ pub(crate) fn read(arguments: &[OsString], options: &mut Options) -> Result<&'st
     options.command = command.as_ref().ok().filter(|_| !is_general).map_or("", |it| it.name);
 
     let own: Vec<&Flag> = flags_of(command.as_ref().map_or(&[], |it| it.flags)).collect();
-    let applied = match parser(&own, options).try_get_matches_from(arguments) {
-        Ok(matches) => apply(&own, &matches, options),
+    // In `porthole explain kubelet --kubeconfig`, the flag is the name to explain.
+    let explains = options.command == explain::EXPLAIN.name;
+    let (explained, arguments): (Vec<&OsString>, Vec<&OsString>) = arguments.iter().partition(|it| explains && is_foreign(it, &own));
+    let applied = match parser(&own).try_get_matches_from(arguments) {
+        Ok(matches) => {
+            options.words = values(&matches, WORDS).skip(named.iter().len()).map(OsStr::to_owned).collect();
+            options.words.extend(explained.into_iter().map(|flag| flag_name(flag).into()));
+            apply(&own, &matches, options)
+        }
         Err(error) => Err(usage_problem(&error, &own)),
     };
     if command.is_ok() || options.help || options.version {
@@ -63,8 +69,8 @@ fn flags_of(own: &'static [Flag]) -> impl Iterator<Item = &'static Flag> {
     own.iter().chain(COMMON).chain([&VERSION])
 }
 
-fn parser(flags: &[&Flag], options: &Options) -> clap::Command {
-    options.definition().with_options("porthole", flags.iter().copied()).no_binary_name(true).arg(words())
+fn parser(flags: &[&Flag]) -> clap::Command {
+    bare_command("porthole").args(flags.iter().copied().map(bare_option)).no_binary_name(true).arg(words())
 }
 
 fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a OsStr> + use<'a> {
@@ -72,22 +78,14 @@ fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a OsS
     is_typed.then(|| matches.get_raw(id)).flatten().into_iter().flatten()
 }
 
-/// In `porthole explain kubelet --kubeconfig`, the flag is the name to explain. Returns the other arguments, and such names.
-fn without_explained_flags(arguments: &[OsString]) -> (Vec<OsString>, Vec<OsString>) {
-    let (mut others, mut names) = (Vec::<OsString>::new(), Vec::new());
-    let mut command: Option<&Command> = None;
-    for argument in arguments {
-        let text = argument.to_string_lossy();
-        let name = text.split('=').next().unwrap_or_default();
-        let is_foreign = name.len() > 2 && name.starts_with("--") && !flags_of(explain::EXPLAIN.flags).any(|flag| flag.is_named(name));
-        if is_foreign && command.is_some_and(|command| command.name == explain::EXPLAIN.name) {
-            names.push(name.into());
-        } else {
-            command = command.or_else(|| commands::named(&text));
-            others.push(argument.clone());
-        }
-    }
-    (others, names)
+fn flag_name(argument: &OsStr) -> String {
+    argument.to_string_lossy().split('=').next().unwrap_or_default().to_owned()
+}
+
+/// Whether an argument is a long option that is not among these.
+fn is_foreign(argument: &OsStr, own: &[&Flag]) -> bool {
+    let name = flag_name(argument);
+    name.len() > 2 && name.starts_with("--") && !own.iter().any(|flag| flag.is_named(&name))
 }
 
 /// The command for arguments that do not name one.
@@ -213,6 +211,8 @@ mod tests {
             ("--format svg draw a", "draw a"),
             ("licences", "licenses"),
             ("diagnose -v -v --mask explain -- --odd", "diagnose --odd"),
+            ("a.txt --mask explain --verbose", "diagnose a.txt"),
+            ("explain --v=4 kubelet --json", "explain kubelet --v"),
             ("explain kubelet --kubeconfig --lang zh", "explain kubelet --kubeconfig"),
         ] {
             assert_eq!(parse(line).0, Ok(expected.to_owned()), "{line}");

@@ -86,23 +86,17 @@ impl Definition {
             .after_help(after.join("\n\n"))
     }
 
-    /// A command that has only these options. Porthole answers `--help` itself, in the chosen language.
-    pub(crate) fn with_options<'a>(self, name: &'static str, flags: impl Iterator<Item = &'a Flag>) -> clap::Command {
-        let command = clap::Command::new(name).disable_help_flag(true).disable_help_subcommand(true).args_override_self(true);
-        command.args(flags.map(|flag| self.option(flag)))
+    fn with_options<'a>(self, name: &'static str, flags: impl Iterator<Item = &'a Flag>) -> clap::Command {
+        bare_command(name).args(flags.map(|flag| self.option(flag)))
     }
 
     pub(crate) fn option(self, flag: &Flag) -> Arg {
-        let option =
-            Arg::new(flag.long).long(flag.long).short(flag.short).help(self.wrapped(flag.help, OPTION_INDENT)).next_line_help(true);
-        let with_value = |option: Arg| option.action(ArgAction::Append).allow_hyphen_values(true).value_parser(Offered(Vec::new));
+        let option = bare_option(flag).help(self.wrapped(flag.help, OPTION_INDENT)).next_line_help(true);
         match flag.value {
-            Value::None => option.action(ArgAction::SetTrue),
-            Value::Named(name) => with_value(option).value_name(name.get(self.lang)).value_hint(ValueHint::Other),
-            Value::File => with_value(option).value_name(text!("FILE", "文件").get(self.lang)).value_hint(ValueHint::FilePath),
-            Value::OneOf(values) => {
-                with_value(option).value_name(values().join("|")).value_parser(Offered(values)).hide_possible_values(true)
-            }
+            Value::None => option,
+            Value::Named(name) => option.value_name(name.get(self.lang)).value_hint(ValueHint::Other),
+            Value::File => option.value_name(text!("FILE", "文件").get(self.lang)).value_hint(ValueHint::FilePath),
+            Value::OneOf(values) => option.value_name(values().join("|")).value_parser(Offered(values)).hide_possible_values(true),
         }
     }
 
@@ -135,6 +129,20 @@ impl Definition {
 
     fn examples(self, lines: &[&str]) -> String {
         format!("{}  {}", self.heading(EXAMPLES), lines.join("\n  "))
+    }
+}
+
+/// A command without texts, which is enough for parsing. Porthole answers `--help` itself, in the chosen language.
+pub(crate) fn bare_command(name: &'static str) -> clap::Command {
+    clap::Command::new(name).disable_help_flag(true).disable_help_subcommand(true).args_override_self(true)
+}
+
+/// An option without texts.
+pub(crate) fn bare_option(flag: &Flag) -> Arg {
+    let option = Arg::new(flag.long).long(flag.long).short(flag.short);
+    match flag.value {
+        Value::None => option.action(ArgAction::SetTrue),
+        _ => option.action(ArgAction::Append).allow_hyphen_values(true).value_parser(Offered(Vec::new)),
     }
 }
 
