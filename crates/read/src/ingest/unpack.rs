@@ -101,7 +101,10 @@ impl Walk<'_> {
         let may_open = self.meter.limits.depth > 0;
         match kind(&head) {
             Kind::Zip if may_open => self.zip(name, origin, 1),
-            Kind::Tar if may_open => self.tar(name, Bytes::Input(&mut Tap::new(origin, self.meter)), 1),
+            Kind::Tar if may_open => {
+                tap.restart();
+                self.tar(name, Bytes::Input(&mut tap), 1);
+            }
             _ => self.open(name.to_owned(), &mut head.as_slice().chain(tap), Some(origin.size()), 0, 0),
         }
     }

@@ -26,6 +26,10 @@ impl<'a> Tap<'a> {
         Self { origin, size: origin.size(), at: 0, ahead: Vec::new(), from: 0, meter }
     }
 
+    pub(super) fn restart(&mut self) {
+        self.at = 0;
+    }
+
     /// The bytes that were already read ahead.
     fn waiting(&self) -> &[u8] {
         let passed = self.at.checked_sub(self.from).and_then(|by| usize::try_from(by).ok());
