@@ -96,15 +96,16 @@ test('a client can be pinned to the stateless revision', async (t) => {
   assert.equal((await client.callTool({ name: 'diagnosis' })).isError, false);
 });
 
-test('a batch is answered, and an unknown revision is refused', () => {
-  const params = { _meta: { 'io.modelcontextprotocol/protocolVersion': '2099-01-01' } };
-  const batch = [{ id: 1, method: 'ping' }, { method: 'notifications/initialized' }, { id: 2, method: 'tools/list', params }];
-  const [first, second] = JSON.parse(execFileSync(PROGRAM, ['mcp', COLLECTION], { input: JSON.stringify(batch), stdio: 'pipe' }).toString());
-  assert.deepEqual([first.result, second.error.code], [{}, -32022]);
+/** The error code for a request without a handshake that names only this revision. */
+function refusalOf(/** @type {string} */ revision) {
+  const request = { jsonrpc: '2.0', id: 1, method: 'tools/list', params: { _meta: { 'io.modelcontextprotocol/protocolVersion': revision } } };
+  return JSON.parse(execFileSync(PROGRAM, ['mcp', COLLECTION], { input: JSON.stringify(request), stdio: 'pipe' }).toString()).error.code;
+}
+
+test('an unknown revision is refused', () => {
+  assert.equal(refusalOf('2099-01-01'), -32022);
 });
 
 test('a request without a handshake must name the capabilities of the client', () => {
-  const request = { id: 1, method: 'tools/list', params: { _meta: { 'io.modelcontextprotocol/protocolVersion': '2026-07-28' } } };
-  const reply = JSON.parse(execFileSync(PROGRAM, ['mcp', COLLECTION], { input: JSON.stringify(request), stdio: 'pipe' }).toString());
-  assert.equal(reply.error.code, -32602);
+  assert.equal(refusalOf('2026-07-28'), -32602);
 });

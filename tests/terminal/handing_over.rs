@@ -50,14 +50,22 @@ fn an_export_has_the_verdict_the_steps_and_a_legend() {
 
 #[test]
 fn the_mcp_server_goes_on_after_a_malformed_request() {
-    let too_long = "x".repeat(3 << 20);
-    let requests =
-        ["{not json", "[]", &too_long, r#"{"id":1,"method":"nothing"}"#, r#"{"method":"notice"}"#, r#"{"id":2,"method":"ping"}"#];
-    let replies = out(&fed(&["mcp", RECORDING], requests.join("\n").as_bytes()));
-    let replies: Vec<serde_json::Value> = replies.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
-    let codes: Vec<Option<i64>> = replies.iter().map(|it| it["error"]["code"].as_i64()).collect();
-    assert_eq!(codes, [Some(-32_700), Some(-32_600), Some(-32_600), Some(-32_601), None]);
-    assert_eq!((replies[0].get("id"), &replies[4]["id"]), (None, &2.into()));
+    let too_long = format!(r#"{{"jsonrpc":"2.0","id":3,"method":"ping","params":{{"padding":"{}"}}}}"#, "x".repeat(1 << 20));
+    let requests = [
+        "{not json",
+        "[]",
+        &too_long,
+        r#"{"jsonrpc":"2.0","id":1,"method":"nothing"}"#,
+        r#"{"jsonrpc":"2.0","method":"notice"}"#,
+        r#"{"jsonrpc":"2.0","id":2,"method":"ping"}"#,
+    ];
+    let mut codes = Vec::new();
+    for line in out(&fed(&["mcp", RECORDING], requests.join("\n").as_bytes())).lines() {
+        let reply: serde_json::Value = serde_json::from_str(line).unwrap();
+        codes.push((reply.get("id").map(|id| id.as_i64().unwrap()), reply["error"]["code"].as_i64()));
+    }
+    codes.sort_unstable();
+    assert_eq!(codes, [(None, Some(-32_600)), (Some(1), Some(-32_601)), (Some(2), None), (Some(3), Some(-32_600))]);
 }
 
 #[test]

@@ -155,7 +155,7 @@ fn cluster(site: Site, around: &str, value: &str) -> String {
 
 fn tool_calls() -> String {
     let call = |(name, arguments): (&str, Value)| {
-        format!("{}\n", json!({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": name, "arguments": arguments}}))
+        format!("{}\n", json!({"jsonrpc": "2.0", "id": name, "method": "tools/call", "params": {"name": name, "arguments": arguments}}))
     };
     let tools = [
         ("diagnosis", json!({})),

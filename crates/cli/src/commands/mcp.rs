@@ -1,7 +1,5 @@
 //! `porthole mcp`: serves a diagnosis to an AI assistant over standard input and output.
 
-use std::io;
-
 use porthole_base::i18n::Phrase;
 use porthole_base::{phrase, text};
 use porthole_share::outgoing::contents::Scope;
@@ -58,10 +56,7 @@ fn mcp(options: &Options) -> Result<u8, Phrase> {
         );
         notice(&warning, options.lang);
     }
-    match serve(&Tools::new(&session, &report, options), io::stdin().lock(), io::stdout().lock()) {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
-            Err(phrase!("the connection to the assistant failed: {why}", "与助手的连接出错：{why}", why = error))
-        }
-        _ => Ok(0),
-    }
+    serve(Tools::new(session, report, options))
+        .map_err(|error| phrase!("the connection to the assistant failed: {why}", "与助手的连接出错：{why}", why = error))?;
+    Ok(0)
 }

@@ -1,5 +1,6 @@
 //! The tools of the MCP server. Their descriptions and errors are for a model, and are in English only.
 
+use porthole_base::i18n::Lang;
 use porthole_base::kind::Kind;
 use porthole_diagnose::reach::reach;
 use porthole_explain::find::find;
@@ -13,6 +14,7 @@ use porthole_session::Session;
 use porthole_session::report::Report;
 use porthole_share::outgoing::Outgoing;
 use porthole_share::outgoing::contents::{Contents, Scope};
+use rmcp::model::{ToolAnnotations, object};
 use serde_json::{Map, Value, json};
 
 use crate::commands::reach::blocks as reach_blocks;
@@ -32,7 +34,7 @@ struct Tool {
     /// The name, JSON type and description of each argument. The first `required` of them must be given.
     arguments: &'static [(&'static str, &'static str, &'static str)],
     required: usize,
-    run: fn(&Tools<'_>, &Value) -> Outcome,
+    run: fn(&Tools, &Value) -> Outcome,
 }
 
 const TOOLS: [Tool; 5] = [
@@ -84,40 +86,41 @@ const TOOLS: [Tool; 5] = [
 ];
 
 /// The tools, as `tools/list` describes them.
-pub(crate) fn list() -> Vec<Value> {
-    let describe = |tool: &Tool| {
-        let properties =
-            tool.arguments.iter().map(|(name, kind, about)| ((*name).to_owned(), json!({ "type": kind, "description": about })));
-        let required: Vec<&str> = tool.arguments.iter().take(tool.required).map(|it| it.0).collect();
-        json!({
-            "name": tool.name,
-            "description": tool.description,
-            "inputSchema": { "type": "object", "properties": properties.collect::<Map<_, _>>(), "required": required },
-            "annotations": { "readOnlyHint": true, "openWorldHint": false },
-        })
-    };
-    TOOLS.iter().map(describe).collect()
+pub(crate) fn list() -> Vec<rmcp::model::Tool> {
+    let mut described = Vec::new();
+    for tool in &TOOLS {
+        let mut properties = Map::new();
+        for (name, kind, about) in tool.arguments {
+            properties.insert((*name).to_owned(), json!({ "type": kind, "description": about }));
+        }
+        let required: Vec<&str> = tool.arguments.iter().take(tool.required).map(|(name, ..)| *name).collect();
+        let schema = object(json!({ "type": "object", "properties": properties, "required": required }));
+        let annotations = ToolAnnotations::new().read_only(true).open_world(false);
+        described.push(rmcp::model::Tool::new(tool.name, tool.description, schema).with_annotations(annotations));
+    }
+    described
 }
 
-pub(crate) struct Tools<'a> {
-    session: &'a Session,
-    report: &'a Report,
-    options: &'a Options,
+pub(crate) struct Tools {
+    session: Session,
+    report: Report,
+    lang: Lang,
+    /// The most characters of a reply.
+    size: usize,
     /// All that is served without `--full`.
     outgoing: Option<Outgoing>,
 }
 
-impl<'a> Tools<'a> {
-    pub(crate) fn new(session: &'a Session, report: &'a Report, options: &'a Options) -> Self {
-        let outgoing = (options.scope != Scope::Everything).then(|| Outgoing::new(session, report, &Contents::default()));
-        Self { session, report, options, outgoing }
+impl Tools {
+    pub(crate) fn new(session: Session, report: Report, options: &Options) -> Self {
+        let outgoing = (options.scope != Scope::Everything).then(|| Outgoing::new(&session, &report, &Contents::default()));
+        Self { session, report, lang: options.lang, size: options.size.unwrap_or(ASSISTANT_SIZE), outgoing }
     }
 
     /// `None` if no tool has this name.
     pub(crate) fn call(&self, name: &str, arguments: &Value) -> Option<Outcome> {
         let tool = TOOLS.iter().find(|it| it.name == name)?;
-        let size = self.options.size.unwrap_or(ASSISTANT_SIZE);
-        Some((tool.run)(self, arguments).map(|text| bounded(text, size)).map_err(|problem| bounded(problem, size)))
+        Some((tool.run)(self, arguments).map(|text| bounded(text, self.size)).map_err(|problem| bounded(problem, self.size)))
     }
 
     fn serves_everything(&self) -> bool {
@@ -126,7 +129,7 @@ impl<'a> Tools<'a> {
 
     /// The text that every tool answers from.
     fn served(&self) -> (&Session, &Report) {
-        self.outgoing.as_ref().map_or((self.session, self.report), |outgoing| (outgoing.session(), outgoing.report()))
+        self.outgoing.as_ref().map_or((&self.session, &self.report), |outgoing| (outgoing.session(), outgoing.report()))
     }
 
     /// Calls `write` with the served report and its lines. Only `--full` adds the lines around an error.
@@ -143,16 +146,16 @@ impl<'a> Tools<'a> {
         } else {
             ""
         };
-        let size = self.options.size.unwrap_or(ASSISTANT_SIZE).saturating_sub(notice.len());
-        notice.to_owned() + &self.with_source(|report, source| assistant_text(report, self.options.lang, source, &[], size))
+        let size = self.size.saturating_sub(notice.len());
+        notice.to_owned() + &self.with_source(|report, source| assistant_text(report, self.lang, source, &[], size))
     }
 
     fn incident(&self, arguments: &Value) -> Outcome {
         let index = arguments.get("number").and_then(Value::as_u64).and_then(|it| usize::try_from(it).ok()?.checked_sub(1));
-        let blocks = index.and_then(|at| self.with_source(|report, source| incident_blocks(report, at, self.options.lang, source)));
+        let blocks = index.and_then(|at| self.with_source(|report, source| incident_blocks(report, at, self.lang, source)));
         let problem =
             || format!("`number` must be the number of an incident. The diagnosis has {}.", self.report.diagnosis.incidents.len());
-        Ok(markdown(&blocks.ok_or_else(problem)?, self.options.lang))
+        Ok(markdown(&blocks.ok_or_else(problem)?, self.lang))
     }
 
     fn object(&self, arguments: &Value) -> Outcome {
@@ -173,8 +176,7 @@ impl<'a> Tools<'a> {
                     quote: &|span| session.line_text(span).into(),
                     lines: Some(&|source, from, to| session.lines(source, from, to)),
                 };
-                Ok(markdown(&object_blocks(report, id, self.options.lang, &source, self.serves_everything()), self.options.lang)
-                    + self.omissions())
+                Ok(markdown(&object_blocks(report, id, self.lang, &source, self.serves_everything()), self.lang) + self.omissions())
             }
             several => Err(format!(
                 "Several objects have this name. Give `kind` and `namespace`: {}",
@@ -208,15 +210,15 @@ impl<'a> Tools<'a> {
         blocks.extend(objects.iter().skip(skipped).take(MAX_MATCHES).map(|it| Block::Item { depth: 0, text: full_name(it) }));
         blocks.push(label("Lines", count));
         if !self.serves_everything() {
-            let withheld = lines_with_words(self.session, &wanted).saturating_sub(lines_with_words(session, &wanted));
+            let withheld = lines_with_words(&self.session, &wanted).saturating_sub(lines_with_words(session, &wanted));
             blocks.push(Block::Paragraph(format!("Further lines with these words that are withheld: {withheld}.")));
         }
         blocks.extend((!lines.is_empty()).then_some(Block::Quotes(lines)));
-        Ok(markdown(&blocks, self.options.lang) + self.omissions())
+        Ok(markdown(&blocks, self.lang) + self.omissions())
     }
 
     fn reach(&self, arguments: &Value) -> Outcome {
-        let (lang, (session, report)) = (self.options.lang, self.served());
+        let (lang, (session, report)) = (self.lang, self.served());
         let answer = reach(&report.cluster, required(arguments, "from")?, required(arguments, "to")?);
         Ok(markdown(&reach_blocks(&answer.map_err(|it| printable(it.get(lang), usize::MAX))?, &|span| session.line_text(span), lang), lang))
     }
