@@ -3,7 +3,7 @@
 use std::io::Read;
 
 use porthole_base::span::{SourceId, Span};
-use porthole_diagnose::diagnose;
+use porthole_diagnose::{Options, diagnose};
 use porthole_model::build::Builder;
 use porthole_read::ingest::sources::Source;
 use porthole_read::ingest::window::Window;
@@ -102,7 +102,7 @@ pub fn below(prefix: &str, input: &[u8]) {
     let clusters = builder.clusters(&[1]);
     match input.len() % COSTLY_EVERY {
         0 => assert_eq!(blocks(&mut text.as_slice()), blocks(&mut Drip(&text, 7)), "the result depends on the chunk size"),
-        1 | 2 => clusters.iter().for_each(|cluster| drop(diagnose(cluster, &[]))),
+        1 | 2 => clusters.iter().for_each(|cluster| drop(diagnose(cluster, &Options::default()))),
         _ => {}
     }
 }

@@ -97,7 +97,7 @@ pub struct AppState {
     /// The latest result.
     pub analysis: Option<Rc<Analysis>>,
     /// Details of the result, fetched from the worker on demand.
-    pub told: Answers,
+    pub answers: Answers,
     pub view: View,
     /// How the nodes view is grouped.
     pub grouping: Grouping,
@@ -354,7 +354,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         next.unfolded.retain(|(column, _)| *column != Column::Details);
     }
     if next.selected.is_none() {
-        next.told.explanation = None;
+        next.answers.explanation = None;
     }
     next
 }

@@ -158,7 +158,7 @@ fn every_pattern_filled_in_finds_its_entry() {
             // A fallback yields to any other entry, and a twin for other speakers may have the same words.
             let may_yield =
                 !id.is_empty() && (entry.general || entry.by == [porthole_catalogue::PEOPLE] || speakers[id] != speakers[entry.id]);
-            let is_found = if entry.id.is_empty() { found.sign == entry.sign } else { id == entry.id || may_yield };
+            let is_found = if entry.id.is_empty() { found.signal == entry.signal } else { id == entry.id || may_yield };
             (!is_found).then(|| format!("`{pattern}` finds {id:?}"))
         };
         entry.says.iter().filter_map(breach).collect()
@@ -176,7 +176,7 @@ fn every_pattern_has_a_literal_of_six_bytes() {
 #[test]
 fn ids_are_unique_kebab_case_and_resolvable() {
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
-    for entry in entries().iter().filter(|it| !it.id.is_empty() || it.sign.is_empty()) {
+    for entry in entries().iter().filter(|it| !it.id.is_empty() || it.signal.is_empty()) {
         *seen.entry(entry.id).or_default() += 1;
     }
     let twice = seen.iter().filter(|(_, count)| **count > 1).map(|(id, _)| format!("{id}: twice"));
@@ -186,7 +186,7 @@ fn ids_are_unique_kebab_case_and_resolvable() {
     let is_rule = |id: &str| RULES.iter().any(|rule| rule.id == id);
     let odd = entries()
         .iter()
-        .filter(|it| !kebab(if it.id.is_empty() { it.sign } else { it.id }))
+        .filter(|it| !kebab(if it.id.is_empty() { it.signal } else { it.id }))
         .map(|it| format!("{}: not in kebab-case", it.id));
     let listed_as_rules = std::fs::read_to_string("crates/diagnose/src/rules/of_entries.rs").unwrap();
     let rules = entries()

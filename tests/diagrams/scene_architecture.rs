@@ -85,7 +85,7 @@ fn every_edge_has_its_purpose_and_port() {
     let purpose = |from: &PartId, to: &PartId| {
         let edge = scene.edges.iter().find(|it| it.from == *from && it.to == *to).expect("a line");
         match &edge.purpose {
-            Some(Caption::Talks { what, port, told }) => (what.clone(), port.clone(), *told),
+            Some(Caption::Talks { what, port, is_configured }) => (what.clone(), port.clone(), *is_configured),
             other => panic!("{other:?}"),
         }
     };

@@ -57,8 +57,8 @@ fn describe(text: &str) -> String {
         let (from, to) = block.lines;
         let part = block.part;
         let resource = part.resource.as_deref().map_or_default(|it| format!(" {it}"));
-        let sure = if part.sure == MatchCertainty::Certain { String::new() } else { format!(", {:?}", part.sure) };
-        writeln!(out, "{from}-{to} {}{resource} {}: {}{sure}", part.format, part.rows, part.taken_for.en).unwrap();
+        let certainty = if part.certainty == MatchCertainty::Certain { String::new() } else { format!(", {:?}", part.certainty) };
+        writeln!(out, "{from}-{to} {}{resource} {}: {}{certainty}", part.format, part.rows, part.taken_for.en).unwrap();
         for (line, description) in records.0.iter().filter(|(line, _)| (from..=to).contains(line)) {
             writeln!(out, "  {line} {description}").unwrap();
         }

@@ -130,7 +130,7 @@ fn each_signal_matches_its_lines_and_no_others() {
             }
         }
     }
-    for id in entries().iter().map(|it| it.sign).filter(|it| !it.is_empty()).collect::<BTreeSet<_>>() {
+    for id in entries().iter().map(|it| it.signal).filter(|it| !it.is_empty()).collect::<BTreeSet<_>>() {
         if seen.remove(id).is_none_or(|[not, has]| not == 0 || has == 0) {
             writeln!(wrong, "{id} lacks a line that has it, or one that has it not").unwrap();
         }

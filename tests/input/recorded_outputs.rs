@@ -187,7 +187,7 @@ fn corrected(text: &str, corrections: &[(u32, CorrectedFields)]) -> Report {
     let mut session = Session::default();
     session.add("paste", text.as_bytes().to_vec());
     session.correct(
-        corrections.iter().map(|(line, fields)| Correction { source: "paste".to_owned(), line: *line, told: fields.clone() }).collect(),
+        corrections.iter().map(|(line, fields)| Correction { source: "paste".to_owned(), line: *line, fields: fields.clone() }).collect(),
     );
     session.analyze()
 }

@@ -161,9 +161,9 @@ fn options_round_trip_and_change_the_summary() {
         assert_eq!((names(&summary), summary.shown), (both.map(str::to_owned).to_vec(), shown));
         assert_eq!(nodes(&summary), Some(format!("0 control plane, {workers} workers")));
     }
-    let told = CorrectedFields { ignored: true, ..CorrectedFields::default() };
+    let fields = CorrectedFields { ignored: true, ..CorrectedFields::default() };
     let options =
-        AnalysisOptions { corrections: vec![Correction { source: "a.txt".to_owned(), line: 1, told }], ..AnalysisOptions::default() };
+        AnalysisOptions { corrections: vec![Correction { source: "a.txt".to_owned(), line: 1, fields }], ..AnalysisOptions::default() };
     assert_eq!(names(&worker.analyze(round_trip(&options)).0), ["the cluster containing blue-1 (2 nodes)"]);
 }
 

@@ -74,7 +74,7 @@ fn hostile() -> Report {
         lines: (1, 9),
         rows: 8,
         taken_for: phrase(),
-        sure: porthole_read::parse::format::MatchCertainty::Certain,
+        certainty: porthole_read::parse::format::MatchCertainty::Certain,
         issues: vec![IssueReport { line: 4, message: phrase() }],
     };
     let source = SourceReport { input: 0, name: HOSTILE.to_owned(), bytes: 9, lines: 9, blocks: vec![block], problem: None };

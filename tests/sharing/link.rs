@@ -275,7 +275,7 @@ fn dismissals_and_corrections_are_shared() {
     let subject = session.analyze().diagnosis.findings.iter().find(|it| it.rule == "crashloop").expect("web-1 crashes").subject.clone();
     let fields = CorrectedFields { namespace: Some("shop".to_owned()), ..CorrectedFields::default() };
     let notes = Notes {
-        corrections: vec![Correction { source: "more.txt".to_owned(), line: 1, told: fields.clone() }],
+        corrections: vec![Correction { source: "more.txt".to_owned(), line: 1, fields: fields.clone() }],
         dismissals: vec![Dismissal {
             rule: "crashloop".to_owned(),
             subject: Some(ObjectRef { namespace: Some("shop".to_owned()), ..subject }),

@@ -36,13 +36,13 @@ fn link(text: &str, scope: Scope, mask: &str, hide: HideOptions, note: &str) -> 
     }
     let mut aliases = aliases(&[&report], &[], hide);
     let outgoing = share::link(&session, &report, scope).with_aliases(&mut aliases);
-    let parcel = CoverDraft { note: note.to_owned(), ..CoverDraft::default() }.on(&outgoing, &session, &report, &masks, &mut aliases);
-    Shared { outgoing, parcel }
+    let payload = CoverDraft { note: note.to_owned(), ..CoverDraft::default() }.on(&outgoing, &session, &report, &masks, &mut aliases);
+    Shared { outgoing, payload }
 }
 
 struct Shared {
     outgoing: Outgoing,
-    parcel: Payload,
+    payload: Payload,
 }
 
 fn plain_link(text: &str, scope: Scope) -> Shared {
@@ -70,7 +70,7 @@ fn a_link_keeps_needed_values_and_no_private_ones() {
     for line in LINES.lines() {
         let shared = plain_link(&paste(&unmarked(line)), Scope::Needed);
         assert!(!shared.outgoing.differs, "{line}");
-        all.extend(mistakes(line, &review_text(&shared.parcel)));
+        all.extend(mistakes(line, &review_text(&shared.payload)));
     }
     assert!(all.is_empty(), "{all:#?}");
 }
@@ -80,7 +80,7 @@ fn a_note_that_quotes_a_line_is_reduced_like_it() {
     let mut all = Vec::new();
     for line in LINES.lines() {
         let shared = link(&paste("ERROR out of stock"), Scope::Needed, "", HideOptions::default(), &unmarked(line));
-        all.extend(mistakes(line, &shared.parcel.notes));
+        all.extend(mistakes(line, &shared.payload.notes));
     }
     assert!(all.is_empty(), "{all:#?}");
 }
@@ -91,7 +91,7 @@ fn a_note_loses_the_secrets_of_its_input_and_keeps_its_names() {
     let note = "till-0 lacks S3AsyncClient; I tried swordfish, call 415-555-0132 about GET /users/okoro";
     let expected = "till-0 lacks S3AsyncClient; I tried <redacted>, call <redacted> about GET /users/<redacted>";
     for (scope, mask) in [(Scope::Needed, ""), (Scope::Needed, "example"), (Scope::Everything, "example")] {
-        let notes = link(&text, scope, mask, HideOptions::default(), note).parcel.notes;
+        let notes = link(&text, scope, mask, HideOptions::default(), note).payload.notes;
         assert!(notes.contains(expected), "{notes}");
     }
 }
@@ -99,7 +99,7 @@ fn a_note_loses_the_secrets_of_its_input_and_keeps_its_names() {
 #[test]
 fn a_known_secret_stays_masked_in_the_place_of_a_name() {
     let text = paste("DB_PASSWORD=Walnut7Ferry\nModuleNotFoundError: No module named 'Walnut7Ferry'");
-    let shared = review_text(&plain_link(&text, Scope::Needed).parcel);
+    let shared = review_text(&plain_link(&text, Scope::Needed).payload);
     assert!(shared.contains("No module named '<redacted>'") && !shared.contains("Walnut"), "{shared}");
 }
 
@@ -112,7 +112,7 @@ fn masks_and_pseudonyms_apply_to_kept_values() {
         ("Error: Cannot find module 'tide-works-s3Client'", "", "'ns-1-s3Client'"),
         (r#"10.42.0.9 - - [14/Sep/2026:10:39:10 +0000] "GET /api/v1/acme HTTP/1.1" 500 87"#, "acme", "GET /api/v1/masked1 "),
     ] {
-        let shared = review_text(&link(&paste(line), Scope::Needed, mask, HIDE_ALL, "").parcel);
+        let shared = review_text(&link(&paste(line), Scope::Needed, mask, HIDE_ALL, "").payload);
         assert!(shared.contains(expected), "{shared}");
     }
 }
@@ -122,7 +122,7 @@ fn the_sender_is_told_of_a_headline_that_loses_a_value() {
     let losing = paste("Error: Cannot find module './cards/4111111111111111'");
     for scope in [Scope::Needed, Scope::Incident(0)] {
         let shared = plain_link(&losing, scope);
-        assert_eq!(shared.outgoing.reduced_headline.as_ref(), Some(&share::opened(&shared.parcel).1.diagnosis.incidents[0].headline));
+        assert_eq!(shared.outgoing.reduced_headline.as_ref(), Some(&share::opened(&shared.payload).1.diagnosis.incidents[0].headline));
         assert!(shared.outgoing.reduced_headline.unwrap().en.ends_with("./cards/<redacted>"));
         assert_eq!(plain_link(&paste(MISSING_CLASS), scope).outgoing.reduced_headline, None);
     }

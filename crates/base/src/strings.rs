@@ -50,24 +50,8 @@ pub fn has_random_end(name: &str) -> bool {
 
 /// The StatefulSet that a pod's name suggests: `db` for `db-0`. A longer number is more likely a year or a port.
 pub fn without_ordinal(pod: &str) -> Option<&str> {
-    without_number(pod, 1..=3)
-}
-
-/// The `CronJob` that a Job's name suggests: `backup` for `backup-29923320`. The number is the scheduled minute since 1970.
-pub fn without_minute(job: &str) -> Option<&str> {
-    // The hash of a ReplicaSet can be all digits too, but has none below 4.
-    without_number(job, 8..=10).filter(|name| matches!(job.as_bytes().get(name.len() + 1), Some(b'1'..=b'3')))
-}
-
-/// `nightly-29923320` → (`nightly`, the minute of its schedule). Source: the `CronJob` controller names a Job after it.
-pub fn scheduled_run(name: &str) -> Option<(&str, u64)> {
-    let (cron, minute) = name.rsplit_once('-')?;
-    Some((cron, minute.parse().ok().filter(|_| minute.len() >= 8)?))
-}
-
-fn without_number(name: &str, lengths: RangeInclusive<usize>) -> Option<&str> {
-    let (rest, last) = split_last_part(name)?;
-    (lengths.contains(&last.len()) && last.bytes().all(|it| it.is_ascii_digit())).then_some(rest)
+    let (set, number) = split_last_part(pod)?;
+    ((1..=3).contains(&number.len()) && number.bytes().all(|it| it.is_ascii_digit())).then_some(set)
 }
 
 /// The folders above a path, the outermost first.

@@ -174,7 +174,7 @@ fn to_entry(definition: &'static Definition) -> Entry {
     let list = |items: &'static [String]| items.iter().map(String::as_str).collect();
     Entry {
         id: &definition.id,
-        sign: &definition.signal,
+        signal: &definition.signal,
         rule: definition.superseded_by.join(" ").leak(),
         harm: match definition.severity {
             Some(Severity::Critical) => Harm::Critical,

@@ -26,7 +26,7 @@ pub struct Entry {
     /// Kebab-case. It is printed and stored with dismissals, so it never changes. Empty if the entry only provides a signal for rules.
     pub id: &'static str,
     /// The signal by which rules refer to matching lines, or empty.
-    pub sign: &'static str,
+    pub signal: &'static str,
     /// Space-separated ids of the rules or entries that supersede this one. If one of them has a finding, this entry has none.
     pub rule: &'static str,
     pub harm: Harm,

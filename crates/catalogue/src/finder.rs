@@ -61,13 +61,13 @@ impl Finder {
         for (entry, pattern) in &search.patterns {
             let weight = weight_in(entry, pattern, circumstances);
             let improves_meaning = !entry.id.is_empty() && weight > meaning_weight;
-            let improves_signal = !entry.sign.is_empty() && weight > signal_weight;
+            let improves_signal = !entry.signal.is_empty() && weight > signal_weight;
             if (improves_meaning || improves_signal)
                 && let Some(found) = search.matches(entry, pattern, circumstances)
                 && !found.is_excluded
             {
                 if improves_signal {
-                    (signal_weight, known.sign) = (weight, entry.sign);
+                    (signal_weight, known.signal) = (weight, entry.signal);
                 }
                 if improves_meaning {
                     (meaning_weight, known.meaning) = (weight, Some(found.meaning));

@@ -93,7 +93,7 @@ pub struct KnownSentence {
     /// The best matching entry that has an id.
     pub meaning: Option<Meaning>,
     /// The signal by which rules refer to the message, or empty. It can come from an entry without user-facing text.
-    pub sign: &'static str,
+    pub signal: &'static str,
 }
 
 /// The meaning of a message. If several entries match, the longest literal match wins.

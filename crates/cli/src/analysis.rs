@@ -6,7 +6,7 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_export::clean::printable;
 use porthole_read::ingest::link_format::saved_page::is_page;
-use porthole_read::ingest::link_format::wrapped::is_parcel;
+use porthole_read::ingest::link_format::wrapped::is_payload;
 use porthole_redact::masks::Masks;
 use porthole_session::Session;
 use porthole_session::report::{Report, stop_notices};
@@ -32,7 +32,7 @@ pub(crate) fn empty_session(options: &Options) -> Session {
 pub(crate) fn session_of(inputs: Vec<Input>, options: &Options) -> Session {
     let mut session = empty_session(options);
     for input in inputs {
-        let head = input.bytes(SHARED_HEAD_LEN).ok().filter(|head| input.is_named && input.name != NAME && is_parcel(head));
+        let head = input.bytes(SHARED_HEAD_LEN).ok().filter(|head| input.is_named && input.name != NAME && is_payload(head));
         if let Some(head) = head {
             // The name says that someone else has shared the text. A page in a folder would be skipped.
             let name = if is_page(&head) { NAME.to_owned() } else { [PREFIX, &input.name].concat() };

@@ -1,17 +1,8 @@
-//! The namespace filter of a report.
+//! The namespaces that `-n` can name.
 
 use std::collections::BTreeSet;
 
-use porthole_session::Session;
 use porthole_session::report::Report;
-
-/// Limits a report to the incidents that concern a namespace, or ends that limit.
-pub(crate) fn choose_namespace(session: &Session, report: &mut Report, namespace: Option<&str>) {
-    for cluster in report.others.iter_mut().map(|(cluster, _)| cluster).chain([&mut report.cluster]) {
-        cluster.provenance.chosen_namespace = namespace.map(str::to_owned);
-    }
-    session.judge(report);
-}
 
 /// The namespaces of a report's objects, outputs and findings.
 pub(crate) fn namespaces(report: &Report) -> BTreeSet<&str> {

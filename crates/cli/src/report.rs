@@ -28,7 +28,7 @@ use porthole_share::outgoing::contents::Scope;
 use porthole_share::redacted::Redacted;
 
 use crate::analysis::analyze_masked;
-use crate::namespaces::{choose_namespace, namespaces};
+use crate::namespaces::namespaces;
 use crate::options::{Format, Options};
 use crate::output::{self, notice, print_blocks, print_json, print_pieces, print_report_text};
 use crate::typos::{nearest, with_suggestion};
@@ -42,7 +42,7 @@ pub(crate) fn print_report(mut session: Session, options: &Options) -> Result<u8
     namespace.map_or(Ok(()), |name| check_namespace(&report, name))?;
     let outgoing = for_others(&session, &report, options);
     if namespace.is_some() {
-        choose_namespace(&session, &mut report, namespace);
+        session.judge_in(&mut report, namespace);
     }
     let code = exit_code_with_own_dismissals(&mut session, &report, options);
     let printed = print_report_of(&session, &report, outgoing.as_ref(), options);
@@ -56,7 +56,7 @@ pub(crate) fn print_report(mut session: Session, options: &Options) -> Result<u8
         notice(&excerpt, options.lang);
     }
     if namespace.is_some() && (options.open || !options.saves.is_empty()) {
-        choose_namespace(&session, &mut report, None);
+        session.judge_in(&mut report, None);
     }
     // A collection is saved even if its report could not be printed.
     if let Err(problem) = save::write(&session, &report, options) {
@@ -114,7 +114,7 @@ fn print_report_of(session: &Session, report: &Report, outgoing: Option<&Outgoin
     if let Some(outgoing) = outgoing {
         let mut shared = Cow::Borrowed(outgoing.report());
         if let Some(name) = &options.only_namespace {
-            choose_namespace(outgoing.session(), shared.to_mut(), Some(name));
+            outgoing.session().judge_in(shared.to_mut(), Some(name));
         }
         return print(&shared, &Source { quote: &|span| outgoing.line_text(span).into(), lines: None }, &outgoing.paste(), options);
     }

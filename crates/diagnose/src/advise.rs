@@ -63,7 +63,7 @@ pub(super) fn advise(input: &Input<'_>, candidates: &mut [Candidate], causes: &C
         if let Some(pod) = input.pods.get(&root.subject).filter(|pod| root.is_alarm() && is_suspect(input, pod)) {
             comparison::add(input, &comparer, pod, root);
         }
-        if root.subject.kind == Kind::Pod && root.evidence.iter().any(|line| input.provenance.guessed.contains(&line.span)) {
+        if root.subject.kind == Kind::Pod && root.evidence.iter().any(|line| input.observations.guessed.contains(&line.span)) {
             root.why = root.why.then(&say!(pod_inferred));
         }
         let path = FailingPath::of(input, root);

@@ -36,7 +36,7 @@ use crate::read::Input;
 use crate::recovery::EarlierIncident;
 use crate::recovery::outdated::review;
 use crate::recovery::review::Reviewed;
-use crate::result::diagnosis::Diagnosis;
+use crate::result::diagnosis::{Diagnosis, Limit};
 use crate::result::dismissal::Dismissal;
 use crate::trace::Trace;
 
@@ -69,10 +69,23 @@ pub(crate) mod wording;
 // The stages see the list of rules, never a single rule.
 use self::rules::RULES;
 
-/// Diagnoses a cluster. Dismissed findings are reported separately and are never the cause of another finding.
-pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
+/// What a diagnosis depends on beside the cluster.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Options<'a> {
+    /// Dismissed findings are reported separately, and are never the cause of another finding.
+    pub dismissals: &'a [Dismissal],
+    /// Hides the incidents that do not concern this namespace.
+    pub namespace: Option<&'a str>,
+    /// Whether reading stopped early. The cluster is then never called healthy.
+    pub is_stopped: bool,
+    /// Whether the text is the excerpt for one incident, which lacks the objects that work.
+    pub is_excerpt: bool,
+}
+
+pub fn diagnose(cluster: &Cluster, options: &Options<'_>) -> Diagnosis {
+    let dismissals = options.dismissals;
     let mut earlier = Vec::new();
-    for state in &cluster.provenance.earlier {
+    for state in &cluster.history.earlier {
         let (diagnosis, reviewed, _) = diagnose_state(&state.cluster, dismissals, &earlier);
         let diagnosis = Rc::new(diagnosis);
         earlier = reviewed.into_iter().map(|incident| incident.earlier).collect();
@@ -85,8 +98,15 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let (mut diagnosis, reviewed, doubted) = diagnose_state(cluster, dismissals, &earlier);
     recovery::story::add_earlier(cluster, &mut diagnosis, &reviewed, dismissals, doubted.as_ref());
     recovery::changed::withdraw_outdated_changes(cluster, &mut diagnosis);
-    if let Some(namespace) = &cluster.provenance.chosen_namespace {
+    if let Some(namespace) = options.namespace {
         diagnosis.limit_to(namespace);
+    }
+    if options.is_stopped && !matches!(diagnosis.limit, Some(Limit::NotCollected | Limit::OneNamespace)) {
+        diagnosis.limit = Some(Limit::Stopped);
+    }
+    for incident in diagnosis.incidents.iter_mut().filter(|_| options.is_excerpt) {
+        incident.still_works.clear();
+        incident.at_risk.clear();
     }
     diagnosis
 }

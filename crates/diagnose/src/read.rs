@@ -108,7 +108,7 @@ impl<'a> Input<'a> {
         };
         let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();
         // The pieces of a wrapped message give way to the whole.
-        let is_piece = |line: Span| cluster.provenance.recovered.iter().any(|whole| whole.span != line && whole.span.has_line(line));
+        let is_piece = |line: Span| cluster.observations.recovered.iter().any(|whole| whole.span != line && whole.span.has_line(line));
         all.retain(|message| message.statement.carrier == Carrier::Event || !is_piece(message.statement.span));
         all.order_by_key(|it| (it.statement.span.source, it.statement.span.start));
         continue_events(&mut all);
@@ -217,7 +217,7 @@ impl Record<'_> {
     fn lasted_secs(self, cluster: &Cluster) -> Option<i64> {
         match self {
             Record::Event(event) => standing::lasted_secs(event).filter(|_| standing::is_recent(event)),
-            Record::Log(fact) => cluster.provenance.series(fact.span).filter(|it| standing::ends_log(it))?.lasted_secs,
+            Record::Log(fact) => cluster.observations.series(fact.span).filter(|it| standing::ends_log(it))?.lasted_secs,
             Record::Other => None,
         }
     }

@@ -30,8 +30,8 @@ use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
+use porthole_model::history::EarlierState;
 use porthole_model::object_ref::ObjectRef;
-use porthole_model::provenance::EarlierState;
 use serde::{Deserialize, Serialize};
 
 use crate::result::diagnosis::Diagnosis;

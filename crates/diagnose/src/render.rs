@@ -113,6 +113,7 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         troubled: judgement.is_troubled,
         unjudged: judgement.doubt.iter().flat_map(Doubt::lines).map(|span| Evidence { span: *span, note: Phrase::default() }).collect(),
         check: Vec::new(),
+        namespace: None,
     }
 }
 

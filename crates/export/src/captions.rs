@@ -114,13 +114,13 @@ fn of_objects(caption: &Caption) -> Phrase {
         Caption::Completed(done, n) => phrase!("{done} of {n} complete", "已完成 {done}/{n}", done = done, n = n),
         Caption::ScaledToZero => text!("scaled to zero", "已缩容到零").phrase(),
         Caption::NodePort(ports) => phrase!("every node, port {ports}", "每个节点的 {ports} 端口", ports = ports),
-        Caption::Talks { what, port, told } => purpose_and_port(what, port, *told),
+        Caption::Talks { what, port, is_configured } => purpose_and_port(what, port, *is_configured),
         _ => Phrase::default(),
     }
 }
 
 /// The purpose of an edge and its port. `told` is whether the input shows the port; otherwise it is the default.
-pub(crate) fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
+pub(crate) fn purpose_and_port(what: &EdgePurpose, port: &str, is_configured: bool) -> Phrase {
     let what = match what {
         EdgePurpose::Command => text!("all kubectl commands, over HTTPS", "kubectl 发出的每条命令，经 HTTPS").phrase(),
         EdgePurpose::Request => text!("requests to the Kubernetes API, over HTTPS", "发往 Kubernetes API 的请求，经 HTTPS").phrase(),
@@ -128,7 +128,7 @@ pub(crate) fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Ph
         EdgePurpose::Agree => text!("leader election and replication of every write", "选举 leader，并相互复制每次写入").phrase(),
         EdgePurpose::Spread => text!("balances connections across these pods", "把连接分配给这些 Pod").phrase(),
     };
-    let port = match (port, told) {
+    let port = match (port, is_configured) {
         ("", _) => return what,
         (port, true) => phrase!("port {port}", "端口 {port}", port = port),
         (port, false) => phrase!("port {port} (default; not shown in the text)", "端口 {port}（默认值，文本中未显示）", port = port),

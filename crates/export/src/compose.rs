@@ -22,7 +22,7 @@ use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::chain_steps;
 use porthole_model::change::Change;
-use porthole_model::cluster::Cluster;
+use porthole_model::cluster::{Cluster, Extent};
 use porthole_model::products;
 use porthole_session::report::excerpt::{Totals, is_excerpt};
 use porthole_session::report::is_complaint;
@@ -82,7 +82,7 @@ impl Composer<'_> {
     fn clusters(&mut self, report: &Report, mut write_cluster: impl FnMut(&mut Self, &Cluster, &Diagnosis)) {
         let all = report.clusters();
         let several = all.len() > 1;
-        let roots = all.iter().filter(|(cluster, _)| cluster.provenance.is_kustomization).count();
+        let roots = all.iter().filter(|(cluster, _)| cluster.extent == Extent::Kustomization).count();
         if several && roots == 0 {
             self.paragraph(&words::clusters(all.len()));
         } else if several {
@@ -90,7 +90,7 @@ impl Composer<'_> {
         }
         for (at, (cluster, diagnosis)) in all.into_iter().enumerate() {
             // A repository can have hundreds of them.
-            if at > 0 && cluster.provenance.is_kustomization && diagnosis.incidents.is_empty() {
+            if at > 0 && cluster.extent == Extent::Kustomization && diagnosis.incidents.is_empty() {
                 continue;
             }
             if !self.is_short || several || diagnosis.incidents.is_empty() || is_excerpt(self.inputs) {

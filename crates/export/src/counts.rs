@@ -40,7 +40,7 @@ impl NodeCounts {
 pub(crate) fn pods_by_status(cluster: &Cluster) -> BTreeMap<&str, usize> {
     let mut counts = BTreeMap::new();
     // The pods that are not noteworthy are all Running, and nearly all pods are among them.
-    counts.extend(Some(("Running", cluster.pods.len().saturating_sub(cluster.told.len()))).filter(|(_, count)| *count > 0));
+    counts.extend(Some(("Running", cluster.pods.len().saturating_sub(cluster.noteworthy.len()))).filter(|(_, count)| *count > 0));
     for status in cluster.noteworthy_pods().filter_map(|pod| pod.status.as_ref()) {
         *counts.entry(status.value.as_str()).or_default() += 1;
     }

@@ -80,7 +80,7 @@ mod tests {
             points: vec![Point { x: 40.0, y: 20.0 }, Point { x: 100.0, y: 20.0 }],
             health: Health::Broken,
             label: None,
-            purpose: Some(Caption::Talks { what: EdgePurpose::Command, port: "6443".to_owned(), told: false }),
+            purpose: Some(Caption::Talks { what: EdgePurpose::Command, port: "6443".to_owned(), is_configured: false }),
         });
         canvas.finish()
     }

@@ -38,7 +38,6 @@ pub(crate) mod site;
 pub mod table;
 pub mod timeline;
 pub(crate) mod traffic;
-pub(crate) mod workloads;
 
 use porthole_session::report::Report;
 

@@ -27,11 +27,6 @@ pub(crate) const fn ready_health(ready: u32, wanted: u32) -> Health {
     }
 }
 
-/// The object that controls it, from a description or an API object.
-pub(crate) fn controller_of(it: &Other) -> Option<(Kind, &str)> {
-    it.owner()
-}
-
 /// The image of a pod's first regular container, without registry and digest.
 pub(crate) fn pod_image(pod: &Pod) -> Option<&str> {
     let container = pod.containers.iter().find(|it| !it.init && !it.sidecar)?;

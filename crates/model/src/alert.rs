@@ -13,7 +13,7 @@ impl Cluster {
     /// Each alert once, with its object. Every cluster has some alerts, so those in a bundle do not count.
     pub fn firing_alerts(&self) -> Vec<(ObjectRef, &Alert)> {
         let is_chosen = |alert: &&Alert| !self.provenance.is_collected(alert.name.span);
-        let mut all: Vec<&Alert> = self.provenance.alerts.iter().filter(is_chosen).collect();
+        let mut all: Vec<&Alert> = self.observations.alerts.iter().filter(is_chosen).collect();
         all.order_by_key(|alert| alert.name.span);
         let mut by_name: BTreeMap<&str, BTreeMap<ObjectRef, &Alert>> = BTreeMap::new();
         for alert in all {

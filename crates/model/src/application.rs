@@ -38,7 +38,7 @@ impl Cluster {
 /// Logs are read before the pods are known. This takes back the signatures of components from the lines of applications.
 pub(super) fn correct_signatures(cluster: &mut Cluster) {
     let signature =
-        |known: KnownSentence| Some(known.sign).filter(|it| !it.is_empty()).or(known.meaning.map(|it| it.entry.id)).unwrap_or_default();
+        |known: KnownSentence| Some(known.signal).filter(|it| !it.is_empty()).or(known.meaning.map(|it| it.entry.id)).unwrap_or_default();
     let corrected = |(at, fact): (usize, &LogFact)| {
         let circumstances = Circumstances { program: fact.program.as_deref().or(fact.name.as_deref()), reason: None, level: fact.level };
         let own = signature(look_up_for_application(&fact.message, circumstances));

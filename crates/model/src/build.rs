@@ -69,8 +69,8 @@ use crate::build::part::Part;
 use crate::cluster::Cluster;
 use crate::node::Node;
 use crate::object_ref::ObjectRef;
+use crate::observations::Cautions;
 use crate::pod::Pod;
-use crate::provenance::Cautions;
 
 /// Collects the records of each part as observations; [`clusters`](Builder::clusters) turns them into clusters.
 #[derive(Default)]
@@ -124,7 +124,7 @@ impl Builder {
     }
 
     fn ignored(&self) -> bool {
-        self.budget.is_closed() || self.parts.last().is_none_or(|part| part.context.told.as_ref().is_some_and(|it| it.ignored))
+        self.budget.is_closed() || self.parts.last().is_none_or(|part| part.context.correction.as_ref().is_some_and(|it| it.ignored))
     }
 
     fn row(&mut self, row: Row<'_>) {

@@ -7,7 +7,8 @@ use porthole_read::parse::cell::is_name;
 
 use crate::cluster::Cluster;
 use crate::failed_read::FailedRead;
-use crate::provenance::{Origin, Provenance};
+use crate::observations::Observations;
+use crate::provenance::Origin;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Client {
@@ -26,7 +27,7 @@ pub struct Client {
 impl Client {
     pub(super) fn new(cluster: &Cluster) -> Self {
         let origins = &cluster.provenance.origins;
-        let silent: Vec<CommandLine> = cluster.provenance.cautions.empty_logs.iter().map(|command| CommandLine::parse(command)).collect();
+        let silent: Vec<CommandLine> = cluster.observations.cautions.empty_logs.iter().map(|command| CommandLine::parse(command)).collect();
         let commands = origins.iter().rev().map(|origin| &origin.typed).chain(&silent).filter(|typed| typed.is_kubectl());
         let mut client = Self {
             shell: origins.iter().map(|origin| origin.shell).max().unwrap_or_default(),
@@ -59,14 +60,14 @@ impl Client {
         client.knows_cluster = if cluster.names_context() {
             is_all_of_context(cluster)
         } else {
-            !cluster.provenance.is_received && client.has_stayed(cluster)
+            !cluster.observations.remarks.is_received && client.has_stayed(cluster)
         };
         client
     }
 
     /// Whether the user's shell still reaches the cluster of a text that names no context.
     fn has_stayed(&self, cluster: &Cluster) -> bool {
-        let last_move = cluster.provenance.cautions.last_move;
+        let last_move = cluster.observations.cautions.last_move;
         if cluster.access.iter().any(|(flag, _)| flag == "--kubeconfig") {
             return calls(cluster).all(|call| !call.lacks_context && last_move < Some(call.start));
         }
@@ -97,7 +98,7 @@ fn calls(cluster: &Cluster) -> impl Iterator<Item = &Origin> {
 
 /// Whether the outputs that do not name the cluster's context are from it too.
 fn is_all_of_context(cluster: &Cluster) -> bool {
-    let Provenance { origins, cautions, remarks, .. } = &cluster.provenance;
+    let (origins, Observations { cautions, remarks, .. }) = (&cluster.provenance.origins, &cluster.observations);
     let is_current = origins.iter().any(|origin| origin.typed.has_operand("current-context"));
     let is_left_behind = |output: &Origin| cautions.last_move > Some(output.start);
     let has_other_call = calls(cluster).any(|call| call.lacks_context && (!is_current || is_left_behind(call)));

@@ -1,5 +1,7 @@
 //! Everything that the text says about one cluster. Knows Kubernetes, not text.
 
+use std::collections::BTreeSet;
+
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
@@ -10,13 +12,16 @@ use porthole_base::time::Stamp;
 pub use porthole_read::parse::record::MessageClass;
 
 use crate::change::Change;
+use crate::client::Client;
 use crate::component::{Certainty, Role};
 use crate::event::Event;
 use crate::graph::Graph;
+use crate::history::History;
 use crate::log_fact::{LogFact, LogText};
 use crate::lookups::Lookups;
 use crate::node::Node;
 use crate::object_ref::ObjectRef;
+use crate::observations::Observations;
 use crate::pod::Pod;
 use crate::pods::Pods;
 use crate::provenance::Provenance;
@@ -72,14 +77,33 @@ pub struct Cluster {
     /// The pods with a role, by index.
     pub of_role: Map<Role, Vec<usize>>,
     /// The indices of the noteworthy pods: all but those that are simply running and ready. In a large cluster these are few.
-    pub told: Vec<usize>,
+    pub noteworthy: Vec<usize>,
     /// Names that a shell would not take as a single word, longest first; commands quote them. Kubernetes allows them for hardly any kind,
     /// so usually the text was tampered with.
     pub odd_names: Vec<String>,
+    /// How the user reaches it.
+    pub client: Client,
     /// Where its lines came from.
     pub provenance: Provenance,
+    pub observations: Observations,
+    pub history: History,
+    /// The cluster as it would be with the manifests that the live objects overrule, and the objects of those manifests.
+    pub intended: Option<Box<(Self, BTreeSet<ObjectRef>)>>,
+    pub extent: Extent,
     /// What its objects declare, and the references between them.
     pub graph: Graph,
+}
+
+/// Which part of the input a cluster is made from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Extent {
+    /// All outputs about it.
+    #[default]
+    Whole,
+    /// What one root of a Kustomization declares.
+    Kustomization,
+    /// The rest of an input that has such roots.
+    BesideKustomizations,
 }
 
 /// The sort key of a node: its first bytes as a number decide nearly every comparison.
@@ -116,7 +140,7 @@ impl Cluster {
 
     /// All pods but those that are simply running and ready, in order. Any pod with a problem is among them.
     pub fn noteworthy_pods(&self) -> impl Iterator<Item = &Pod> {
-        self.pods_at(&self.told)
+        self.pods_at(&self.noteworthy)
     }
 
     /// The pods of a namespace, or those without a known one, in order.
@@ -160,7 +184,7 @@ impl Cluster {
         }
         on_node.keys().for_each(|(_, node)| see(node));
         self.on_node = on_node.into_iter().filter(|(_, pods)| !pods.is_empty()).map(|((_, node), pods)| (node.to_owned(), pods)).collect();
-        (self.of_role, self.told) = (of_role, noteworthy);
+        (self.of_role, self.noteworthy) = (of_role, noteworthy);
         let objects = self.others.keys().chain(self.events.iter().filter_map(|it| it.object.as_ref()));
         let logs = self.logs.iter().flat_map(|it| [it.name.as_deref(), it.namespace.as_deref(), it.program.as_deref()]);
         let names = objects.flat_map(|it| [Some(it.name.as_str()), it.namespace.as_deref()]).chain(logs).flatten();
@@ -181,7 +205,7 @@ impl Cluster {
             return Phrase::untranslated(name);
         }
         match (self.nodes.keys().next(), self.nodes.len()) {
-            (None, _) if self.provenance.is_beside_kustomizations => phrase!("other files", "其他文件"),
+            (None, _) if self.extent == Extent::BesideKustomizations => phrase!("other files", "其他文件"),
             (None, _) => phrase!("a cluster with no nodes listed", "一个文本中没有列出节点的集群"),
             (Some(node), 1) => phrase!("the cluster containing {node}", "{node} 所在的集群", node = node),
             (Some(node), n) => {

@@ -101,7 +101,7 @@ impl<'a, 'r> Comparer<'a, 'r> {
     /// With the revision that has ready pods. Where no dates show how long ago it worked, with the previous one.
     fn with_revision(&self, workload: &ObjectRef, stored: Option<Template<'a>>) -> Option<Comparison<'a>> {
         let Some(own) = stored else {
-            let printed = equal_range(&self.cluster.provenance.revisions, |(_, spec)| {
+            let printed = equal_range(&self.cluster.history.revisions, |(_, spec)| {
                 (&spec.id.namespace, &spec.id.name).cmp(&(&workload.namespace, &workload.name))
             });
             let [(number, old), (_, new)] = printed.last_chunk()?;
@@ -115,7 +115,7 @@ impl<'a, 'r> Comparer<'a, 'r> {
     }
 
     fn with_manifest(&self, live: Template<'a>) -> Option<Comparison<'a>> {
-        let (intended, _) = self.cluster.provenance.intended.as_deref().filter(|(_, changed)| changed.contains(&live.holder.id))?;
+        let (intended, _) = self.cluster.intended.as_deref().filter(|(_, changed)| changed.contains(&live.holder.id))?;
         let manifest = intended.graph.spec(&live.holder.id)?;
         self.with_intention(Baseline::Manifest(&manifest.id), Template::of(manifest)?, live)
     }

@@ -3,8 +3,10 @@
 //! An answer is proved by a reference or guessed from a name. Equal names of different kinds mean nothing.
 
 pub mod backends;
+pub mod groups;
 mod hosts;
 mod ids;
+mod owner;
 mod parent;
 mod providers;
 pub mod stores;
@@ -14,15 +16,16 @@ use std::cmp::Ordering;
 use std::sync::OnceLock;
 
 use porthole_base::kind::Kind;
-use porthole_base::strings::{without_generated, without_minute};
+use porthole_base::strings::without_generated;
 
 pub use self::backends::{Backends, backends, serves};
 pub use self::hosts::{is_same_host, node_of_host};
 pub use self::ids::without_ids;
-use self::parent::parent_by_name;
-pub use self::parent::{KnownBy, Parent, are_siblings, parent_of};
+pub use self::owner::Owner;
+pub use self::parent::{KnownBy, Parent, parent_of};
+use self::parent::{are_siblings, parent_by_name};
 pub use self::providers::{DriverPart, driver_part, is_dns_service, role_of};
-pub use self::workload::WorkloadId;
+pub use self::workload::{WorkloadId, scheduled_run};
 use crate::cluster::Cluster;
 use crate::object_ref::ObjectRef;
 use crate::pod::Pod;
@@ -56,7 +59,7 @@ pub fn identify(cluster: &Cluster, id: &ObjectRef) -> Identity {
     let whole = match id.kind {
         Kind::Pod => return workload_of_pod(cluster, id),
         Kind::ReplicaSet if without_hash != id.name => beside(id, Kind::Deployment, without_hash),
-        Kind::Job if let Some(cron_job) = without_minute(&id.name) => beside(id, Kind::CronJob, cron_job),
+        Kind::Job if let Some((cron_job, _)) = scheduled_run(&id.name) => beside(id, Kind::CronJob, cron_job),
         Kind::Endpoints => beside(id, Kind::Service, &id.name),
         Kind::EndpointSlice if let Some(slice) = cluster.others.get(id) => slice.service_behind(),
         _ => id.clone(),

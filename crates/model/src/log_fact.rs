@@ -133,7 +133,7 @@ impl LogFact {
 
     /// Its meaning, if its reader has recognised it.
     pub fn stated_meaning(&self, cluster: &Cluster) -> Option<Meaning> {
-        let slots = cluster.provenance.series(self.span)?.values.clone()?;
+        let slots = cluster.observations.series(self.span)?.values.clone()?;
         Some(Meaning { entry: porthole_catalogue::entries::entry(&self.signature)?, slots })
     }
 

@@ -208,7 +208,7 @@ impl Cluster {
             Some((id, _)) => by_namespace_and_prefix(id, namespace, prefix),
             None => Ordering::Less,
         };
-        self.pods_at(equal_range(&self.told, place))
+        self.pods_at(equal_range(&self.noteworthy, place))
     }
 
     /// Like [`Self::pods_starting`], for another kind.

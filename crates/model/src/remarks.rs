@@ -1,4 +1,4 @@
-//! What Porthole records about a text that it has written, and the text itself cannot show. Each fact is one line.
+//! What Porthole records about a text that it has written, and the text itself cannot show. Most facts are one line of it.
 
 use porthole_read::parse::cell::is_name;
 use porthole_read::parse::message::REMARK;
@@ -12,6 +12,12 @@ const UNREAD_KINDS: &str = "custom kinds not read: ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Remarks {
+    /// Whether someone else has shared a part of the text.
+    pub is_received: bool,
+    /// For the link of one incident, the number of pods in the sender's text.
+    pub sender_pods: Option<usize>,
+    /// The same for namespaces, which titles name if there are several. 0 if it is not known.
+    pub sender_namespaces: u64,
     /// A shared text keeps only the log lines that its findings need.
     pub sender_requests: Option<RequestCount>,
     /// The custom kinds that the cluster serves, and that a collection has not listed.

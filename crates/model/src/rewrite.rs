@@ -38,7 +38,7 @@ impl Cluster {
             }
             origin.command = command;
         }
-        for state in &mut self.provenance.earlier {
+        for state in &mut self.history.earlier {
             state.cluster.rewrite_commands(rewrite);
         }
     }
@@ -49,21 +49,21 @@ impl Cluster {
         texts.extend(self.logs.iter_mut().map(|fact| (fact.last_span, &mut fact.message)));
         texts.extend(self.events.iter_mut().map(|event| (event.span, &mut event.message)));
         texts.extend(self.messages.iter_mut().map(|message| (message.span, &mut message.text)));
-        texts.extend(self.provenance.recovered.iter_mut().map(located));
-        texts.extend(self.provenance.alerts.iter_mut().flat_map(|alert| &mut alert.description).map(located));
-        for series in &mut self.provenance.series {
+        texts.extend(self.observations.recovered.iter_mut().map(located));
+        texts.extend(self.observations.alerts.iter_mut().flat_map(|alert| &mut alert.description).map(located));
+        for series in &mut self.observations.series {
             texts.extend(series.opening.iter_mut().map(located));
             texts.extend(series.values.iter_mut().flatten().map(|(_, value)| (series.first, value)));
         }
         let fields = self.others.values_mut().flat_map(|object| object.fields.values_mut().map(located));
-        for spec in self.graph.specs_mut().chain(self.provenance.revisions.iter_mut().map(|(_, spec)| spec)) {
+        for spec in self.graph.specs_mut().chain(self.history.revisions.iter_mut().map(|(_, spec)| spec)) {
             let has_pods = spec.pod_spec().is_some();
             spec.stored_template.iter_mut().chain(has_pods.then_some(&mut spec.root)).for_each(|node| add_texts(node, &mut texts));
         }
-        for state in &mut self.provenance.earlier {
+        for state in &mut self.history.earlier {
             state.cluster.rewrite(rewrite);
         }
-        if let Some((intended, _)) = self.provenance.intended.as_deref_mut() {
+        if let Some((intended, _)) = self.intended.as_deref_mut() {
             intended.rewrite(rewrite);
         }
         for (line, text) in texts.into_iter().chain(fields).chain(self.pods.values_mut().flat_map(texts_of_pod)) {
@@ -71,7 +71,7 @@ impl Cluster {
                 *text = new;
             }
         }
-        for traffic in &mut self.provenance.traffic {
+        for traffic in &mut self.observations.traffic {
             for route in traffic.flows.values_mut().filter_map(|flow| flow.route.as_mut()) {
                 // A path is recognised as a request by its method.
                 *route = rewrite(traffic.first_line, &format!("GET {route}")).trim_start_matches("GET ").to_owned();

@@ -108,7 +108,7 @@ impl<'a> Rollout<'a> {
 
 /// Events, logs, heartbeats and printed ages are about the present. The other times of an object stand still while nothing changes.
 fn shows_present(cluster: &Cluster) -> bool {
-    let has_logs = !cluster.logs.is_empty() || !cluster.provenance.traffic.is_empty();
+    let has_logs = !cluster.logs.is_empty() || !cluster.observations.traffic.is_empty();
     has_logs || !cluster.events.is_empty() || !cluster.nodes.is_empty() || cluster.pods.values().any(|pod| pod.printed_age_secs().is_some())
 }
 

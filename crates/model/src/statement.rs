@@ -99,7 +99,7 @@ pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
     all.extend(cluster.nodes.values().flat_map(of_node));
     all.extend(cluster.others.values().flat_map(reported_state::statements));
     all.extend(cluster.logs.iter().map(|it| log(cluster, it)));
-    all.extend(cluster.provenance.recovered.iter().map(|line| recovered(cluster, line)));
+    all.extend(cluster.observations.recovered.iter().map(|line| recovered(cluster, line)));
     let is_survey = is_survey(cluster);
     let is_only_gap = |it: &KubectlMessage| it.is_collection_gap() || is_survey && it.is_refused_read();
     let errors = cluster.messages.iter().filter(|it| it.class != MessageClass::Empty && !is_only_gap(it));

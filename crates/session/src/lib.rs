@@ -32,12 +32,11 @@ use std::ops::ControlFlow;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
-use porthole_diagnose::diagnose;
-use porthole_diagnose::result::diagnosis::{Diagnosis, Limit};
 use porthole_diagnose::result::dismissal::Dismissal;
+use porthole_diagnose::{Options, diagnose};
 use porthole_model::build::Builder;
 use porthole_model::build::budget::{Amounts, Resource};
-use porthole_model::cluster::Cluster;
+use porthole_model::cluster::{Cluster, Extent};
 use porthole_model::unjudged::UnjudgedKind;
 use porthole_read::ingest::origin::Origin;
 use porthole_read::ingest::sources::Source;
@@ -154,10 +153,17 @@ impl Session {
 
     /// Diagnoses the clusters of a report again, after the dismissals have changed.
     pub fn judge(&self, report: &mut Report) {
-        let diagnose = self.diagnoser(&report.sources);
-        report.diagnosis = diagnose(&report.cluster);
+        let namespace = report.diagnosis.namespace.take();
+        self.judge_in(report, namespace.as_deref());
+    }
+
+    /// The same, limited to the incidents that concern a namespace, or without that limit.
+    #[doc(hidden)]
+    pub fn judge_in(&self, report: &mut Report, namespace: Option<&str>) {
+        let options = Options { namespace, ..self.options(&report.sources) };
+        report.diagnosis = diagnose(&report.cluster, &options);
         for (cluster, diagnosis) in &mut report.others {
-            *diagnosis = diagnose(cluster);
+            *diagnosis = diagnose(cluster, &options);
         }
     }
 
@@ -203,14 +209,14 @@ impl Session {
             self.number_masks(cluster);
         }
         for cluster in &mut clusters {
-            cluster.provenance.unjudged = self.unjudged(&sources, cluster);
-            for state in &mut cluster.provenance.earlier {
-                state.cluster.provenance.unjudged.clone_from(&cluster.provenance.unjudged);
+            cluster.observations.unjudged = self.unjudged(&sources, cluster);
+            for state in &mut cluster.history.earlier {
+                state.cluster.observations.unjudged.clone_from(&cluster.observations.unjudged);
             }
         }
-        self.has_unread_file = clusters.iter().flat_map(|cluster| &cluster.provenance.unjudged).any(|it| it.kind == UnjudgedKind::File);
-        let diagnose = self.diagnoser(&sources);
-        let has_roots = clusters.iter().any(|cluster| cluster.provenance.is_kustomization);
+        self.has_unread_file = clusters.iter().flat_map(|cluster| &cluster.observations.unjudged).any(|it| it.kind == UnjudgedKind::File);
+        let options = self.options(&sources);
+        let has_roots = clusters.iter().any(|cluster| cluster.extent == Extent::Kustomization);
         if has_roots && unrendered.is_empty() {
             clusters.retain(|cluster| !cluster.provenance.origins.is_empty());
         }
@@ -218,24 +224,27 @@ impl Session {
         let of_sender = Totals::carried_by(&sources).filter(|_| is_single);
         let mut judged = Vec::new();
         for mut cluster in clusters {
-            cluster.provenance.unread_lines = unread_lines;
-            cluster.provenance.pods_of_sender = of_sender.and_then(|totals| usize::try_from(totals.pods).ok());
-            cluster.provenance.namespaces_of_sender = of_sender.map_or(0, |totals| totals.namespaces);
-            if !cluster.provenance.is_kustomization {
-                cluster.provenance.unrendered.clone_from(&unrendered);
+            cluster.observations.unread_lines = unread_lines;
+            cluster.observations.remarks.sender_pods = of_sender.and_then(|totals| usize::try_from(totals.pods).ok());
+            cluster.observations.remarks.sender_namespaces = of_sender.map_or(0, |totals| totals.namespaces);
+            if cluster.extent != Extent::Kustomization {
+                cluster.observations.unrendered.clone_from(&unrendered);
             }
-            let mut diagnosis = diagnose(&cluster);
+            let mut diagnosis = diagnose(&cluster, &options);
             if is_single {
-                cluster.provenance.recovered = self.missed_messages(&sources, &cluster, &diagnosis);
+                cluster.observations.recovered = self.missed_messages(&sources, &cluster, &diagnosis);
             }
-            if !cluster.provenance.recovered.is_empty() {
-                diagnosis = diagnose(&cluster);
+            if !cluster.observations.recovered.is_empty() {
+                diagnosis = diagnose(&cluster, &options);
             }
             judged.push((cluster, diagnosis));
         }
         if has_roots {
             judged.order_by_key(|(cluster, diagnosis)| {
-                (std::cmp::Reverse(diagnosis.incidents.first().map(|incident| incident.severity)), cluster.provenance.unrendered.is_empty())
+                (
+                    std::cmp::Reverse(diagnosis.incidents.first().map(|incident| incident.severity)),
+                    cluster.observations.unrendered.is_empty(),
+                )
             });
         }
         let mut clusters = judged.into_iter();
@@ -312,22 +321,12 @@ impl Session {
         (reading.builder, reading.reports)
     }
 
-    /// Returns the function that diagnoses each cluster of these sources. One that was read only in part is never called healthy.
-    fn diagnoser(&self, sources: &[SourceReport]) -> impl Fn(&Cluster) -> Diagnosis + use<'_> {
-        let (is_stopped, is_excerpt) = (stop_notices(sources).next().is_some(), Totals::carried_by(sources).is_some());
-        move |cluster| {
-            let mut diagnosis = diagnose(cluster, &self.dismissals);
-            if is_stopped && !matches!(diagnosis.limit, Some(Limit::NotCollected | Limit::OneNamespace)) {
-                diagnosis.limit = Some(Limit::Stopped);
-            }
-            // The excerpt for one incident lacks the objects that work.
-            if is_excerpt {
-                for incident in &mut diagnosis.incidents {
-                    incident.still_works.clear();
-                    incident.at_risk.clear();
-                }
-            }
-            diagnosis
+    fn options(&self, sources: &[SourceReport]) -> Options<'_> {
+        Options {
+            dismissals: &self.dismissals,
+            namespace: None,
+            is_stopped: stop_notices(sources).next().is_some(),
+            is_excerpt: Totals::carried_by(sources).is_some(),
         }
     }
 }

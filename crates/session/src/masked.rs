@@ -46,7 +46,7 @@ impl Session {
         let mask = |text: &mut String| *text = masks.apply(text).into_owned();
         copy.corrections = self.corrections.clone();
         for it in &mut copy.corrections {
-            [&mut it.source].into_iter().chain(&mut it.told.namespace).chain(&mut it.told.cluster).for_each(mask);
+            [&mut it.source].into_iter().chain(&mut it.fields.namespace).chain(&mut it.fields.cluster).for_each(mask);
         }
         copy.dismissals = self.dismissals.clone();
         for it in &mut copy.dismissals {

@@ -10,7 +10,7 @@ use crate::Session;
 
 impl Session {
     pub(super) fn number_masks(&mut self, cluster: &Cluster) {
-        if cluster.graph.specs().iter().all(|spec| spec.masked.is_empty()) && cluster.provenance.revisions.is_empty() {
+        if cluster.graph.specs().iter().all(|spec| spec.masked.is_empty()) && cluster.history.revisions.is_empty() {
             return;
         }
         let mut by_field: BTreeMap<String, BTreeMap<Fingerprint, u16>> = BTreeMap::new();

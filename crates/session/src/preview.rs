@@ -37,7 +37,7 @@ pub fn begins_like_output(text: &[u8], weakest: Output) -> bool {
 fn kind_of(block: &BlockReport) -> Output {
     if block.command.is_some() || matches!(block.format.as_str(), "objects" | "table" | "describe") {
         Output::Structured
-    } else if block.format == "log" && block.sure < MatchCertainty::Certain {
+    } else if block.format == "log" && block.certainty < MatchCertainty::Certain {
         Output::Sentence
     } else {
         Output::Message
@@ -47,11 +47,11 @@ fn kind_of(block: &BlockReport) -> Output {
 fn is_output(block: &BlockReport, has_live_objects: bool) -> bool {
     match block.format.as_str() {
         "unknown" => false,
-        "objects" => has_live_objects && block.resource.is_some() && block.sure == MatchCertainty::Certain || is_at_top(block),
+        "objects" => has_live_objects && block.resource.is_some() && block.certainty == MatchCertainty::Certain || is_at_top(block),
         "table" | "describe" => block.resource.is_some() && block.rows > 0,
         // Instructions and settings have commands and errors too, but do not begin with them.
-        "log" => block.sure > MatchCertainty::Guessed && block.lines.0 == 1 || is_at_top(block),
-        _ => block.sure > MatchCertainty::Guessed && (block.lines.0 <= TOP_LINES || block.command.is_some()),
+        "log" => block.certainty > MatchCertainty::Guessed && block.lines.0 == 1 || is_at_top(block),
+        _ => block.certainty > MatchCertainty::Guessed && (block.lines.0 <= TOP_LINES || block.command.is_some()),
     }
 }
 

@@ -9,7 +9,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::span::SourceId;
 use porthole_model::build::Builder;
 use porthole_model::build::budget::Amounts;
-use porthole_model::provenance::Renderer;
+use porthole_model::observations::Renderer;
 use porthole_read::ingest::sources::{Source, offset};
 use porthole_read::ingest::unpack::Refusal;
 use porthole_read::ingest::unpack::{Limits, Refused, is_shared_file, unpack};

@@ -96,7 +96,7 @@ pub struct BlockReport {
     /// A description of the content, such as "26 pods".
     pub taken_for: Phrase,
     /// How certain the format detection is.
-    pub sure: MatchCertainty,
+    pub certainty: MatchCertainty,
     /// Lines that were not understood.
     pub issues: Vec<IssueReport>,
 }
@@ -206,7 +206,7 @@ mod tests {
             lines: (1, 1),
             rows: 1,
             taken_for: Phrase::default(),
-            sure: MatchCertainty::Certain,
+            certainty: MatchCertainty::Certain,
             issues: Vec::new(),
         };
         vec![SourceReport { input: 0, name: String::new(), bytes: 0, lines: 1, blocks: vec![block], problem: None }]

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::strings::folders_of;
-use porthole_model::provenance::Renderer;
+use porthole_model::observations::Renderer;
 
 use crate::kustomize::{Kustomization, Roots};
 use crate::preview::{Output, begins_like_output, declares_objects, is_list};

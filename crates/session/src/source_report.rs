@@ -43,7 +43,7 @@ fn block_report(read: Block) -> BlockReport {
         lines: read.lines,
         rows: part.rows,
         taken_for: part.taken_for,
-        sure: part.sure,
+        certainty: part.certainty,
         issues: part.issues.into_iter().map(|issue| IssueReport { line: issue.span.line, message: issue.message }).collect(),
     }
 }

@@ -138,7 +138,7 @@ fn marker_block(role: &Role) -> Option<BlockReport> {
         lines: (1, 1),
         rows: 0,
         taken_for,
-        sure: MatchCertainty::Certain,
+        certainty: MatchCertainty::Certain,
         issues: Vec::new(),
     })
 }

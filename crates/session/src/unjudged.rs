@@ -33,9 +33,9 @@ const SUCCESS_WORDS: &str = "accepted accepting complete completed connected don
 
 impl Session {
     pub(super) fn unjudged(&self, sources: &[SourceReport], cluster: &Cluster) -> Vec<Unjudged> {
-        let provenance = &cluster.provenance;
         // Nobody has chosen the files of a bundle, or the sections of a collector's report.
-        let collected: BTreeSet<SourceId> = provenance
+        let collected: BTreeSet<SourceId> = cluster
+            .provenance
             .origins
             .iter()
             .filter(|origin| origin.collected && origin.command.is_empty())
@@ -52,12 +52,12 @@ impl Session {
             let is_notice = source.stop_notice().is_some() || source.name.ends_with('/');
             has_unread_file |= !is_notice && self.source(id.0).is_some_and(|own| own.problem.is_some());
             // After a fault, the test of the repair judges the logs. A shared text has only the lines that are quoted.
-            if log.is_none() && provenance.earlier.is_empty() && provenance.remarks.sender_requests.is_none() {
+            if log.is_none() && cluster.history.earlier.is_empty() && cluster.observations.remarks.sender_requests.is_none() {
                 log = source.blocks.iter().find_map(|block| self.log_without_success(cluster, id, block));
             }
             for block in source.blocks.iter().filter(|block| is_unread(block)) {
                 let start = Span { source: id, line: block.lines.0, last: block.lines.0, ..Span::default() };
-                let is_collected = || provenance.origin(start).map_or(collected.contains(&id), |origin| origin.collected);
+                let is_collected = || cluster.provenance.origin(start).map_or(collected.contains(&id), |origin| origin.collected);
                 if !block.command.as_deref().map_or_else(is_collected, is_unrelated_to_health) {
                     all.extend(self.unjudged_block(block, start));
                 }
@@ -67,7 +67,7 @@ impl Session {
         let of_file = has_unread_file.then_some(UnjudgedKind::File);
         let without_lines = |kind| Unjudged { kind, lines: Vec::new() };
         all.splice(..0, of_file.map(without_lines));
-        all.splice(..0, provenance.remarks.unjudged.clone().map(without_lines));
+        all.splice(..0, cluster.observations.remarks.unjudged.clone().map(without_lines));
         all
     }
 

@@ -2,7 +2,7 @@
 
 use porthole_base::span::{SourceId, Span};
 use porthole_base::strings::contains_word;
-use porthole_model::provenance::Unrendered;
+use porthole_model::observations::Unrendered;
 use porthole_read::parse::issue::damage::{damaged_row, unused_failure};
 
 use crate::report::{BlockReport, SourceReport};

@@ -26,20 +26,20 @@ pub(super) fn draft_of(report: &Report, notes: &Notes, choice: Choice<'_>, walk:
             .texts
             .push(Named { name: "unread".to_owned(), text: format!("{NOT_COLLECTED}reading stopped early before it was shared\n") });
     }
-    let provenance = &report.cluster.provenance;
-    if !provenance.client.knows_cluster && report.cluster.names_context() && !provenance.remarks.is_context_unknown {
+    if !report.cluster.client.knows_cluster && report.cluster.names_context() && !report.cluster.observations.remarks.is_context_unknown {
         excerpt.texts.push(Named { name: "context".to_owned(), text: unknown_context_remark() });
     }
     // The recipient must not get an all-clear because the unjudged lines stay behind.
-    let is_new = report.diagnosis.incidents.is_empty() && provenance.remarks.unjudged.is_none();
-    if let Some(last) = provenance.unjudged.last().filter(|_| is_new && provenance.unjudged_answers().next().is_none()) {
+    let is_new = report.diagnosis.incidents.is_empty() && report.cluster.observations.remarks.unjudged.is_none();
+    if let Some(last) = report.cluster.observations.unjudged.last().filter(|_| is_new && report.cluster.unjudged_answers().next().is_none())
+    {
         excerpt.texts.push(Named { name: "unjudged".to_owned(), text: last.kind.remark() });
     }
     // The recipient must see how much was checked, although the lines that show no fault stay behind.
     let has_cut_logs = choice.extent != Extent::All && !report.cluster.log_texts.is_empty();
-    let counts_requests = !report.cluster.pods.is_empty() || !provenance.traffic.is_empty();
-    if has_cut_logs && counts_requests && report.others.is_empty() && provenance.remarks.sender_requests.is_none() {
-        excerpt.texts.push(Named { name: "checked".to_owned(), text: provenance.request_count().remark() });
+    let counts_requests = !report.cluster.pods.is_empty() || !report.cluster.observations.traffic.is_empty();
+    if has_cut_logs && counts_requests && report.others.is_empty() && report.cluster.observations.remarks.sender_requests.is_none() {
+        excerpt.texts.push(Named { name: "checked".to_owned(), text: report.cluster.observations.request_count().remark() });
     }
     Draft::new(Payload { notes: notes.moved(report, &excerpt.moved).to_text(), texts: excerpt.texts }, excerpt.origins)
 }

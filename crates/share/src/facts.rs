@@ -125,7 +125,7 @@ impl<'a> Facts<'a> {
         for event in &cluster.events {
             self.names.extend(event.object.iter().map(|id| id.name.as_str()).chain([event.reason.as_str(), event.kind.as_str()]));
         }
-        self.names.extend(cluster.provenance.traffic.iter().flat_map(|log| log.flows.values()).map(|flow| flow.backend.as_str()));
+        self.names.extend(cluster.observations.traffic.iter().flat_map(|log| log.flows.values()).map(|flow| flow.backend.as_str()));
         for spec in cluster.graph.specs() {
             self.learn_selectors(&spec.root, false);
         }

@@ -3,7 +3,7 @@
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
 use porthole_read::ingest::link_format::saved_page::{PAGE_HEAD_LEN, is_page};
-use porthole_read::ingest::link_format::wrapped::{is_parcel, payload_of_file};
+use porthole_read::ingest::link_format::wrapped::{is_payload, payload_of_file};
 use porthole_read::ingest::unpack::Limits;
 
 use crate::message::{FoundLink, find_link};
@@ -15,7 +15,7 @@ const MAX_MESSAGE_LEN: u64 = 256 << 10;
 
 /// Whether a file is worth reading whole for [`find_shared`], by its first bytes and its size.
 pub fn may_be_shared(head: &[u8], size: u64) -> bool {
-    size <= MAX_MESSAGE_LEN || size <= Limits::default().held && is_parcel(head)
+    size <= MAX_MESSAGE_LEN || size <= Limits::default().held && is_payload(head)
 }
 
 /// The link that a paste or a file stands for, or why it cannot be opened. `None` for ordinary input.
@@ -26,7 +26,7 @@ pub fn find_shared(bytes: &[u8]) -> Option<Result<FoundLink, Flaw>> {
     {
         return Some(Ok(link));
     }
-    if !is_parcel(bytes) {
+    if !is_payload(bytes) {
         return None;
     }
     match Payload::of_file(bytes) {

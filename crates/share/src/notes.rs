@@ -37,7 +37,7 @@ impl Notes {
             let source = report.sources.iter().position(|source| source.name == it.source)?;
             let from = (u32::try_from(source).ok()?, it.line);
             let (_, (source, line)) = moved.iter().find(|(at, _)| *at == from)?;
-            Some(Correction { source: source.clone(), line: *line, told: it.told.clone() })
+            Some(Correction { source: source.clone(), line: *line, fields: it.fields.clone() })
         };
         // Ignored blocks are not in the excerpt.
         let corrections = self.corrections.iter().filter_map(place).collect();
@@ -61,11 +61,20 @@ impl Notes {
             let (kind, name) = subject.map_or(("", ""), |it| (it.kind.plural(), it.name.as_str()));
             line(&["dismiss", &it.rule, &it.reason, kind, namespace, name]);
         }
-        for Correction { source, line: at, told } in &self.corrections {
+        for Correction { source, line: at, fields } in &self.corrections {
             let own = |word: &Option<String>| word.clone().unwrap_or_default();
-            let stamp = told.at.map_or_default(|it| it.0.to_string());
-            let ignored = if told.ignored { "ignored" } else { "" };
-            line(&["told", source, &at.to_string(), &own(&told.resource), &own(&told.namespace), &stamp, &own(&told.cluster), ignored]);
+            let stamp = fields.at.map_or_default(|it| it.0.to_string());
+            let ignored = if fields.ignored { "ignored" } else { "" };
+            line(&[
+                "told",
+                source,
+                &at.to_string(),
+                &own(&fields.resource),
+                &own(&fields.namespace),
+                &stamp,
+                &own(&fields.cluster),
+                ignored,
+            ]);
         }
         out
     }
@@ -78,8 +87,8 @@ impl Notes {
             values.push(reason);
             *subject = subject.as_ref().map(|id| id.renamed(rewrite));
         }
-        for Correction { source, told, .. } in &mut self.corrections {
-            values.extend(std::iter::once(source).chain(&mut told.namespace).chain(&mut told.cluster));
+        for Correction { source, fields, .. } in &mut self.corrections {
+            values.extend(std::iter::once(source).chain(&mut fields.namespace).chain(&mut fields.cluster));
         }
         for value in values {
             *value = rewrite(value);
@@ -114,7 +123,7 @@ impl Notes {
                     notes.dismissals.push(Dismissal { rule: (*rule).to_owned(), subject, reason: (*reason).to_owned() });
                 }
                 ["told", source, line, resource, namespace, at, cluster, ignored, ..] => {
-                    let told = CorrectedFields {
+                    let fields = CorrectedFields {
                         resource: own(resource),
                         namespace: own(namespace),
                         at: at.parse().ok().map(Stamp),
@@ -124,7 +133,7 @@ impl Notes {
                     notes.corrections.push(Correction {
                         source: format!("{input}/{source}"),
                         line: line.parse().unwrap_or_default(),
-                        told,
+                        fields,
                     });
                 }
                 _ => {}

@@ -192,8 +192,8 @@ fn tells_story(excerpt: &Report, sender: &Report, incidents: Option<&[usize]>) -
             && story::of_incidents(excerpt) == story::of_incidents(sender);
     };
     let story_of = |report: &Report, incident| story::of_incident(&report.cluster, &report.diagnosis, incident);
-    let told: Vec<_> = excerpt.diagnosis.incidents.iter().map(|incident| story_of(excerpt, incident)).collect();
-    indices.iter().filter_map(|at| sender.diagnosis.incidents.get(*at)).all(|incident| told.contains(&story_of(sender, incident)))
+    let stories: Vec<_> = excerpt.diagnosis.incidents.iter().map(|incident| story_of(excerpt, incident)).collect();
+    indices.iter().filter_map(|at| sender.diagnosis.incidents.get(*at)).all(|incident| stories.contains(&story_of(sender, incident)))
 }
 
 /// What is left after a fault was masked, struck out or filtered must not look healthy.

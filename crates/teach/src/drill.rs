@@ -19,7 +19,7 @@ pub mod answer;
 pub mod exercise;
 pub mod kubectl;
 pub mod make;
-pub mod parcel;
+pub mod payload;
 pub mod player;
 pub mod sheet;
 

@@ -142,7 +142,7 @@ pub struct Covered {
     /// One or two sentences.
     pub text: Phrase,
     /// A short form, shown after the next answer is revealed. If empty, the full text stays.
-    pub brief: Phrase,
+    pub short_text: Phrase,
     /// The supporting lines; empty for facts that apply to every cluster.
     pub evidence: Vec<Evidence>,
 }
@@ -191,7 +191,7 @@ pub struct Choice {
 impl Covered {
     /// An answer with the lines that show it.
     pub(crate) fn new(text: Phrase, evidence: Vec<Evidence>) -> Self {
-        Self { text, brief: Phrase::default(), evidence }
+        Self { text, short_text: Phrase::default(), evidence }
     }
 }
 

@@ -32,7 +32,7 @@ pub(crate) fn compared(app: &App) -> Html {
         return Html::default();
     }
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
-    let comparison = analysis.brief.compared.first();
+    let comparison = analysis.summary.compared.first();
     let tally = comparison.filter(|it| !it.story.is_empty()).map_or_else(|| strings::HEADING.phrase(), |it| strings::tally(&it.story));
     let tone = trend_class(comparison.map_or(Trend::Neutral, |it| it.trend));
     html! {
@@ -165,7 +165,7 @@ pub(crate) fn of_selected(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let objects = app.state.objects_of_selected();
     let about = |it: &&Difference| it.objects.iter().any(|object| objects.contains(object));
-    let mut found = analysis.brief.compared.iter().flat_map(|it| &it.differences).filter(about).peekable();
+    let mut found = analysis.summary.compared.iter().flat_map(|it| &it.differences).filter(about).peekable();
     html! {
         if found.peek().is_some() {
             <h3>{ app.t(strings::HEADING) }</h3>

@@ -68,10 +68,10 @@ fn samples() -> Vec<Caption> {
         Caption::NodePort("30080, 30443".into()),
     ];
     for what in [EdgePurpose::Command, EdgePurpose::Request, EdgePurpose::Store, EdgePurpose::Agree, EdgePurpose::Spread] {
-        all.extend([("6443", true), ("2379", false), ("", true)].map(|(port, told)| Caption::Talks {
+        all.extend([("6443", true), ("2379", false), ("", true)].map(|(port, is_configured)| Caption::Talks {
             what: what.clone(),
             port: port.into(),
-            told,
+            is_configured,
         }));
     }
     all.extend(Grouping::ALL.map(Caption::NoValue));

@@ -333,9 +333,9 @@ pub(crate) fn View(props: &ViewProps) -> Html {
         let announcement = scene.parts.get(*active).map_or_default(|part| label(scene, part, *lang));
         html! {
             <>
-                <canvas key="pixels" ref={canvas} class="dg-canvas" role="application" data-view-box={camera.map(Camera::view_box)} tabindex="0" aria-label={name.get(*lang)} aria-describedby="dg-told"
+                <canvas key="pixels" ref={canvas} class="dg-canvas" role="application" data-view-box={camera.map(Camera::view_box)} tabindex="0" aria-label={name.get(*lang)} aria-describedby="dg-announcement"
                     {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick} />
-                <p id="dg-told" class="sr-only" aria-live="polite">{ announcement }</p>
+                <p id="dg-announcement" class="sr-only" aria-live="polite">{ announcement }</p>
                 { (*mirrored).clone() }
             </>
         }

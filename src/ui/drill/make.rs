@@ -43,14 +43,14 @@ fn DrillDialog(Props { app }: &Props) -> Html {
     let (mask_field, is_masking) = use_mask_field(app);
     // The last drill stays while the next one is made, so that its fields keep the focus.
     let last = use_mut_ref(|| None::<Rc<Made>>);
-    let told = app.state.told.drill.as_ref();
-    if let Some((_, made)) = told {
+    let made = app.state.answers.drill.as_ref();
+    if let Some((_, made)) = made {
         last.replace(Some(made.clone()));
     }
     let typed = app.state.drill_question.typed.as_deref().unwrap_or_default();
     let is_current = !is_masking
         && app.answerable_run().is_some()
-        && told.is_some_and(|(order, _)| order.question == typed && order.struck == app.state.struck);
+        && made.is_some_and(|(order, _)| order.question == typed && order.struck == app.state.struck);
     let made = last.borrow().clone();
     html! {
         <div class="share" aria-busy={(!is_current).to_string()}>

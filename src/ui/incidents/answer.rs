@@ -47,7 +47,7 @@ pub(super) fn incident_answer(app: &App, index: usize, incident: &Incident) -> H
 
 /// Whether the text shows only a symptom, a guess, or a general error that has several possible causes.
 fn lacks_cause(app: &App, incident: &Incident, root: &Finding) -> bool {
-    let has_cause = app.state.analysis.as_ref().is_some_and(|analysis| analysis.brief.diagnosis.causes.contains(&incident.root));
+    let has_cause = app.state.analysis.as_ref().is_some_and(|analysis| analysis.summary.diagnosis.causes.contains(&incident.root));
     let is_general = root.typed_fix().open_causes() > 1 && root.essentials().is_some_and(|own| own.is_general);
     !has_cause || incident.confidence == Confidence::Possible || is_general
 }

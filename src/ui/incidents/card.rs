@@ -31,7 +31,7 @@ pub(crate) fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
 
 fn details(app: &App, index: usize) -> Option<Html> {
     let analysis = app.state.analysis.as_ref()?;
-    let incident = analysis.brief.diagnosis.incidents.get(index)?;
+    let incident = analysis.summary.diagnosis.incidents.get(index)?;
     let answer = app.state.short_answer()?;
     let is_shown = |step: &Step| answer.next.first() == Some(step);
     let further: Vec<Step> = app.state.next_steps().into_iter().filter(|step| !is_shown(step)).cloned().collect();

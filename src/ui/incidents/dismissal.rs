@@ -52,7 +52,7 @@ pub(crate) fn dismissed(app: &App) -> Html {
     if dismissals.is_empty() {
         return Html::default();
     }
-    let found = &analysis.brief.diagnosis.dismissed;
+    let found = &analysis.summary.diagnosis.dismissed;
     let entry = |(place, by): (usize, &Dismissal)| {
         let finding = found.iter().find(|it| it.by == *by).map(|it| &it.finding);
         html! {

@@ -21,7 +21,7 @@ pub(crate) fn finding_note(app: &App, column: Column, index: usize) -> Html {
     let Some(finding) = analysis.finding(index) else { return Html::default() };
     let evidence: Vec<Evidence> = finding.evidence.iter().cloned().collect();
     // A sole finding is the answer, so it starts unfolded.
-    let alone = analysis.brief.diagnosis.findings.len() == 1 && analysis.brief.diagnosis.troubled;
+    let alone = analysis.summary.diagnosis.findings.len() == 1 && analysis.summary.diagnosis.troubled;
     // A new result folds every note, but must not hide a reason that is being typed.
     let has_form = column == Column::Findings && app.state.dismissing.as_ref().is_some_and(|(at, _)| *at == index);
     let open = has_form || app.state.unfolded.contains(&(column, index)) != alone;

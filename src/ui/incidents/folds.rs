@@ -22,14 +22,14 @@ const CHECKED: Text = text!("What was checked", "检查了什么");
 
 pub(super) fn folds(app: &App) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let diagnosis: &Diagnosis = &analysis.brief.diagnosis;
+    let diagnosis: &Diagnosis = &analysis.summary.diagnosis;
     let explanation = explanation(app, diagnosis);
     let has_explanation = explanation.is_some();
     html! {
         <div class="folds">
             if let Some(explanation) = explanation { { explanation } }
-            { checked(app, diagnosis, &analysis.brief.sources, has_explanation) }
-            if !has_explanation && !analysis.brief.facts.is_empty() {
+            { checked(app, diagnosis, &analysis.summary.sources, has_explanation) }
+            if !has_explanation && !analysis.summary.facts.is_empty() {
                 <details class="fold about-cluster"><summary>{ app.t(ABOUT_CLUSTER) }</summary>{ cluster_facts(app) }</details>
             }
         </div>

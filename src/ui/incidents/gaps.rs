@@ -10,7 +10,7 @@ use crate::ui::widgets::prose::prose;
 /// The gaps; nothing if there are none.
 pub(crate) fn gaps(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
-    let gaps = &analysis.brief.diagnosis.not_judged;
+    let gaps = &analysis.summary.diagnosis.not_judged;
     if gaps.is_empty() {
         return Html::default();
     }

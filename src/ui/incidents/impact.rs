@@ -37,7 +37,7 @@ impl Row {
 /// The rows that have something to say.
 pub(crate) fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
     let Some(analysis) = &app.state.analysis else { return Vec::new() };
-    let hit = glance::impact(&analysis.brief.diagnosis, incident);
+    let hit = glance::impact(&analysis.summary.diagnosis, incident);
     let row = |class: &'static str, label: Text, all: &[Phrase], first: usize| {
         let (skip, take) = match which {
             Rows::First => (0, first),
@@ -86,6 +86,6 @@ pub(super) fn impact_list(app: &App, rows: &[Row], numbers: &[usize], which: Row
 /// The number of the affected callers and routes, which are the last step.
 fn number(app: &App, incident: &Incident) -> Option<usize> {
     let analysis = app.state.analysis.as_ref()?;
-    let at = analysis.brief.diagnosis.incidents.iter().position(|other| other.root == incident.root)?;
+    let at = analysis.summary.diagnosis.incidents.iter().position(|other| other.root == incident.root)?;
     *app.state.step_numbers(at).get(analysis.effects(at).count() + 1)?
 }

@@ -38,8 +38,8 @@ pub(crate) fn rows_around_open(app: &App) -> (Html, Html) {
     let (Some(analysis), Some((open, _)), 2..) = (&app.state.analysis, app.state.shown_incident(), listed.len()) else {
         return (Html::default(), Html::default());
     };
-    let all = &analysis.brief.diagnosis.incidents;
-    let rows = alike::rows_of(&analysis.brief.diagnosis, &|at| listed.binary_search(&at).is_ok());
+    let all = &analysis.summary.diagnosis.incidents;
+    let rows = alike::rows_of(&analysis.summary.diagnosis, &|at| listed.binary_search(&at).is_ok());
     let (visible, folded) = rows.split_at(visible_rows(rows.len()).max(1).min(rows.len()));
     let folded: Vec<usize> = folded.iter().flat_map(|row| row.incidents.iter().copied()).collect();
     let place = visible.iter().position(|row| row.incidents.contains(&open));
@@ -147,7 +147,7 @@ impl PartialEq for IncidentRowProps {
 #[component]
 fn IncidentRow(props: &IncidentRowProps) -> Html {
     let (app, index, is_open) = (&props.app, props.index, props.is_open);
-    let Some(incident) = app.state.analysis.as_ref().and_then(|analysis| analysis.brief.diagnosis.incidents.get(index)) else {
+    let Some(incident) = app.state.analysis.as_ref().and_then(|analysis| analysis.summary.diagnosis.incidents.get(index)) else {
         return Html::default();
     };
     // The clicked row disappears, so the focus moves to the answer first.

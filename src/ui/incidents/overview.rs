@@ -18,7 +18,7 @@ pub(super) const ABOUT_CLUSTER: Text = text!("About this cluster", "关于这个
 
 /// The facts under their heading; nothing if there are none.
 pub(crate) fn overview(app: &App) -> Html {
-    let has_facts = app.state.analysis.as_ref().is_some_and(|analysis| !analysis.brief.facts.is_empty());
+    let has_facts = app.state.analysis.as_ref().is_some_and(|analysis| !analysis.summary.facts.is_empty());
     html! { if has_facts { <section class="fold-part about-cluster"><h3>{ app.t(ABOUT_CLUSTER) }</h3>{ cluster_facts(app) }</section> } }
 }
 
@@ -27,8 +27,8 @@ pub(super) fn cluster_facts(app: &App) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     html! {
         <>
-            <dl class="facts">{ for analysis.brief.facts.iter().map(|fact| fact_entry(app, fact)) }</dl>
-            if !analysis.brief.empty {
+            <dl class="facts">{ for analysis.summary.facts.iter().map(|fact| fact_entry(app, fact)) }</dl>
+            if !analysis.summary.empty {
                 <button type="button" class="link-button" onclick={app.on(Msg::WhatIf(WhatIfMsg::Open))}>{ app.t(TRY) }</button>
             }
         </>

@@ -30,7 +30,7 @@ pub(super) fn receipt(app: &App) -> Html {
         return html! { <p class="receipt is-look" role="status">{ app.t(ONLY_COMMAND) }</p> };
     }
     let (Some(analysis), Some(input)) = (&app.state.analysis, app.state.inputs.last()) else { return Html::default() };
-    let summary = &analysis.brief;
+    let summary = &analysis.summary;
     let sentence = match summary.rounds.last() {
         Some(round) => what_changed(summary, round),
         None if matches!(input.origin, Origin::Shared) && app.state.pastes.undone.is_empty() => return Html::default(),

@@ -42,7 +42,7 @@ pub(crate) fn reply(app: &App, step: &Step) -> Html {
 fn hints(app: &App, step: &Step) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let is_long =
-        analysis.brief.search.by_namespace.values().any(|survey| survey.logs.iter().chain(&survey.objects).any(|own| own == step));
+        analysis.summary.search.by_namespace.values().any(|survey| survey.logs.iter().chain(&survey.objects).any(|own| own == step));
     let is_log = step.as_typed().verb == "logs";
     html! {
         if is_long || is_log {

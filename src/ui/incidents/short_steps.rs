@@ -22,7 +22,7 @@ const MAY_BREAK: Text = text!("What it may break", "可能影响了什么");
 /// The effects and the impact, and then what is at risk.
 pub(super) fn short_steps(app: &App, index: usize, incident: &Incident, answer: &ShortAnswer<'_>) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let diagnosis = &analysis.brief.diagnosis;
+    let diagnosis = &analysis.summary.diagnosis;
     let groups: Vec<&[Effect]> = analysis.effects(index).collect();
     let numbers = app.state.step_numbers(index);
     let number_of = |step: usize| numbers.get(step).copied().flatten();

@@ -25,7 +25,7 @@ pub(crate) fn fault_of_part(app: &App, part: &Inspection) -> Html {
 
 /// `None` while the groups are still those of another incident.
 fn groups_of(app: &App) -> Option<&[Group]> {
-    let (incident, groups) = app.state.told.fault.as_ref()?;
+    let (incident, groups) = app.state.answers.fault.as_ref()?;
     (app.state.incident_of_selected() == Some(*incident)).then_some(&**groups)
 }
 

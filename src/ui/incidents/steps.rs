@@ -29,7 +29,7 @@ struct Link<'a> {
 
 /// The findings in order, with the steps of `Analysis::chain`: the root, and then each group of effects.
 fn links<'a>(analysis: &'a Analysis, index: usize, incident: &Incident) -> Vec<Link<'a>> {
-    let mut lines = chain_steps::lines(&analysis.brief.diagnosis, incident);
+    let mut lines = chain_steps::lines(&analysis.summary.diagnosis, incident);
     let root = analysis.finding(incident.root).map(|root| (0, incident.root, &root.why));
     let groups = (1_usize..).zip(analysis.effects(index));
     let effects = groups.flat_map(|(step, group)| group.iter().map(move |effect| (step, effect.finding, &effect.because)));
@@ -42,7 +42,7 @@ fn links<'a>(analysis: &'a Analysis, index: usize, incident: &Incident) -> Vec<L
 /// The steps. Each shows its first finding and counts the others, unless it is `unfolded`.
 pub(crate) fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let is_cause = analysis.brief.diagnosis.causes.contains(&incident.root);
+    let is_cause = analysis.summary.diagnosis.causes.contains(&incident.root);
     let links = links(analysis, index, incident);
     let numbers = app.state.step_numbers(index);
     let step = |group: &[Link<'_>]| {

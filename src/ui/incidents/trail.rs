@@ -16,7 +16,7 @@ use crate::ui::widgets::prose::prose;
 
 /// The results; nothing before the second paste.
 pub(crate) fn trail(app: &App) -> Html {
-    let Some(summary) = app.state.analysis.as_ref().map(|analysis| &analysis.brief) else { return Html::default() };
+    let Some(summary) = app.state.analysis.as_ref().map(|analysis| &analysis.summary) else { return Html::default() };
     let result = |round: &Round| {
         let source = summary.sources.get(round.source as usize);
         let name = source.map(|source| source.blocks.iter().find_map(typed_command).unwrap_or(&source.name));

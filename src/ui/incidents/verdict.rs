@@ -37,7 +37,7 @@ const COPIED: &str = "summary";
 /// The verdict on the open incident, or on the whole text if there is none.
 pub(crate) fn verdict(app: &App) -> Html {
     let (Some(analysis), Some(headline)) = (&app.state.analysis, app.state.headline()) else { return Html::default() };
-    let summary = &analysis.brief;
+    let summary = &analysis.summary;
     let shown = app.state.shown_incident();
     let past = summary.diagnosis.leading_past_incident().filter(|_| shown.is_none());
     let is_all_clear = headline.verdict == Verdict::Healthy && past.is_none();
@@ -120,7 +120,7 @@ pub(crate) fn meta(app: &App, index: usize, incident: &Incident) -> Html {
     html! {
         <p class="verdict-meta">
             { app.t(severity_text(incident.severity)) }
-            if let Some(analysis) = &app.state.analysis { { " · " }{ app.t(confidence_label(&analysis.brief.diagnosis, incident)) } }
+            if let Some(analysis) = &app.state.analysis { { " · " }{ app.t(confidence_label(&analysis.summary.diagnosis, incident)) } }
             if let Some(secs) = app.state.incident_age(index) { { " · " }<span class="verdict-age">{ app.p(&headline_strings::lasting(secs)) }</span> }
         </p>
     }

@@ -22,7 +22,7 @@ use crate::ui::widgets::stop_notice::stop_notice;
 /// The column. It has three children, so that a narrow window can show the diagram between the first two.
 pub(crate) fn findings(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
-    let sources: &[SourceReport] = &analysis.brief.sources;
+    let sources: &[SourceReport] = &analysis.summary.sources;
     let comparing = !app.state.beside.is_empty();
     let (rows_above, rows_below) = rows_around_open(app);
     let current = html! { <>{ hidden_notice(app) }{ rows_above }{ verdict(app) }</> };
@@ -42,7 +42,7 @@ pub(crate) fn findings(app: &App) -> Html {
             <div class="others">
                 { rows_below }
                 { secrets_card(app) }
-                { unread(app, sources, !analysis.brief.diagnosis.incidents.is_empty()) }
+                { unread(app, sources, !analysis.summary.diagnosis.incidents.is_empty()) }
                 { dismissed(app) }
             </div>
         </section>

@@ -42,7 +42,7 @@ pub(super) fn logs(app: &App, logs: &[Excerpt]) -> Html {
 /// The line of a log that an incident quotes, or else its last.
 pub(super) fn decisive_line(app: &App, log: &Excerpt) -> Span {
     let quoted = app.state.analysis.iter().flat_map(|analysis| {
-        analysis.brief.diagnosis.incidents.iter().flat_map(Incident::findings).filter_map(|at| analysis.finding(at)?.log_line())
+        analysis.summary.diagnosis.incidents.iter().flat_map(Incident::findings).filter_map(|at| analysis.finding(at)?.log_line())
     });
     let mut own = quoted.filter(|line| line.source == log.span.source && (log.span.line..=log.last).contains(&line.line));
     own.next().unwrap_or(Span { line: log.last, ..log.span })

@@ -36,7 +36,7 @@ pub(crate) fn details(app: &App) -> Html {
         };
     }
     let is_pending = app.state.run != Run::Idle && app.state.wanted().part.is_some();
-    let explanation = app.state.told.explanation.as_ref().filter(|_| !is_pending);
+    let explanation = app.state.answers.explanation.as_ref().filter(|_| !is_pending);
     let open = is_pending || explanation.is_some();
     html! {
         <aside id={INSPECTOR} tabindex="-1" class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>

@@ -49,7 +49,7 @@ pub(crate) fn class_screen(app: &App) -> Html {
     if class.is_none() && !app.state.is_class_paused() {
         return Html::default();
     }
-    let steps = app.state.told.steps.as_deref().unwrap_or_default();
+    let steps = app.state.answers.steps.as_deref().unwrap_or_default();
     let current = class.and_then(|class| Some((class, steps.get(class.at)?)));
     // After a mouse click on a button, take the focus back so that Space advances the lesson. Keyboard users keep their focus.
     let refocus = Callback::from(|event: MouseEvent| {
@@ -164,14 +164,14 @@ fn step_panel(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool
                 // Only the newest answer shows its evidence, so that the class follows one thing at a time.
                 let newest = at + 1 == class.uncovered;
                 // A short form that the step's text already shows would only take room.
-                if !newest && !it.brief.en.is_empty() && step.screen.iter().any(|line| line.en.contains(&it.brief.en)) {
+                if !newest && !it.short_text.en.is_empty() && step.screen.iter().any(|line| line.en.contains(&it.short_text.en)) {
                     return Html::default();
                 }
-                let text = if newest || it.brief.en.is_empty() { &it.text } else { &it.brief };
+                let text = if newest || it.short_text.en.is_empty() { &it.text } else { &it.short_text };
                 html! {
                     <section class={classes!("class-answer", newest.then_some("is-new"))}>
                         <p>{ say(app, class, text) }</p>
-                        if newest && !listed { { for it.evidence.iter().filter(|line| it.brief.en.is_empty() || line.note != it.brief).take(MAX_EVIDENCE_LINES).map(|it| quoted(app, it)) } }
+                        if newest && !listed { { for it.evidence.iter().filter(|line| it.short_text.en.is_empty() || line.note != it.short_text).take(MAX_EVIDENCE_LINES).map(|it| quoted(app, it)) } }
                     </section>
                 }
             }) }

@@ -46,7 +46,7 @@ mod tests {
 
     fn in_class() -> AppState {
         let mut state = AppState::default();
-        state.told.steps = Some(course().into());
+        state.answers.steps = Some(course().into());
         state.update_class(ClassMsg::Go(4));
         state.update_class(ClassMsg::Onwards);
         state

@@ -145,7 +145,7 @@ impl AppState {
     /// The parts that the current step of the class points at; empty without a class. The diagram unfolds them.
     pub fn lit_parts(&self) -> Vec<PartId> {
         let Some(class) = &self.class else { return Vec::new() };
-        let Some(step) = self.told.steps.as_deref().and_then(|steps| steps.get(class.at)) else { return Vec::new() };
+        let Some(step) = self.answers.steps.as_deref().and_then(|steps| steps.get(class.at)) else { return Vec::new() };
         // Unfolding only the broken part would answer the question.
         if step.asks_for_parts() && class.uncovered == 0 {
             return Vec::new();
@@ -165,7 +165,7 @@ impl AppState {
     /// The diagram for the board; `None` until one has been laid out for the board's size. While the next step loads, the
     /// previous diagram stays, so that the board does not flicker.
     pub(crate) fn board_scene(&self) -> Option<&Scene> {
-        let (request, sheet) = self.told.diagram.as_ref()?;
+        let (request, sheet) = self.answers.diagram.as_ref()?;
         (self.room == Some((request.width, request.height))).then_some(&*sheet.0)
     }
 
@@ -178,7 +178,7 @@ impl AppState {
         if !matches!(msg, ClassMsg::Turn(switch) if switch != Switch::Outline) {
             (self.reference, self.selected) = (None, None);
         }
-        let steps = self.told.steps.clone();
+        let steps = self.answers.steps.clone();
         let steps = steps.as_deref().unwrap_or_default();
         match msg {
             ClassMsg::Choose(at) => self.plan.toggle(at, steps),
@@ -206,14 +206,14 @@ impl AppState {
         self.settle_class();
         // The stage and the board differ in size, so neither can use the other's diagram.
         self.room = None;
-        self.told.diagram = None;
-        self.told.quiet_diagram = None;
+        self.answers.diagram = None;
+        self.answers.quiet_diagram = None;
     }
 
     /// Makes the class follow its plan. The steps can arrive after the address, and change with each input.
     pub(crate) fn settle_class(&mut self) {
         self.plan.needs_example &= self.inputs.is_empty();
-        if let (Some(class), Some(steps)) = (&mut self.class, self.told.steps.as_deref()) {
+        if let (Some(class), Some(steps)) = (&mut self.class, self.answers.steps.as_deref()) {
             class.left_out = self.plan.left_out(steps);
             (class.at, class.uncovered) = self.plan.position(steps);
         }
@@ -221,7 +221,7 @@ impl AppState {
 
     /// The class on the screen. An address can open one before there is a cluster, and it then waits for a paste.
     pub(super) fn shown_class(&self) -> Option<&Class> {
-        let has_cluster = !self.inputs.is_empty() && self.analysis.as_ref().is_none_or(|analysis| analysis.brief.understood());
+        let has_cluster = !self.inputs.is_empty() && self.analysis.as_ref().is_none_or(|analysis| analysis.summary.understood());
         self.class.as_ref().filter(|_| has_cluster)
     }
 }
@@ -265,7 +265,7 @@ pub(super) mod tests {
         let class = Class { at: 5, uncovered: 2, ..Class::default() };
         for key in [ClassMsg::Onwards, ClassMsg::Back, ClassMsg::End] {
             let mut state = AppState { class: Some(class.clone()), reference: Some("etcd".to_owned()), ..AppState::default() };
-            state.told.steps = Some(course().into());
+            state.answers.steps = Some(course().into());
             state.update_class(key);
             assert_eq!((state.reference.as_deref(), state.class.as_ref()), (None, Some(&class)), "{key:?}");
             state.update_class(key);
@@ -277,17 +277,17 @@ pub(super) mod tests {
     fn the_board_is_empty_until_a_diagram_for_its_room_has_come() {
         let drawn = |width, height| Some((DiagramRequest { width, height, ..DiagramRequest::default() }, Sheet(Scene::default().into())));
         let mut state = AppState { room: Some((1000, 650)), ..AppState::default() };
-        state.told.diagram = drawn(1000, 650);
+        state.answers.diagram = drawn(1000, 650);
         state.update_class(ClassMsg::Begin);
         assert!(state.board_scene().is_none() && state.diagram_request().is_none());
         state.room = Some((612, 448));
         // A response for the stage can still be in flight.
-        state.told.diagram = drawn(1000, 650);
+        state.answers.diagram = drawn(1000, 650);
         assert!(state.board_scene().is_none());
-        state.told.diagram = drawn(612, 448);
+        state.answers.diagram = drawn(612, 448);
         assert!(state.board_scene().is_some());
         state.update_class(ClassMsg::End);
-        assert!(state.room.is_none() && state.told.diagram.is_none());
+        assert!(state.room.is_none() && state.answers.diagram.is_none());
     }
 
     #[test]
@@ -295,7 +295,7 @@ pub(super) mod tests {
         let steps = course();
         let at = steps.iter().position(|it| it.id == "etcd").expect("a step about etcd");
         let mut state = AppState::default();
-        state.told.steps = Some(steps.into());
+        state.answers.steps = Some(steps.into());
         assert!(state.lit_parts().is_empty());
         state.class = Some(Class { at, ..Class::default() });
         assert!(state.lit_parts().contains(&PartId::Quorum));

@@ -92,7 +92,7 @@ impl AppState {
             }
             HomeworkMsg::Set(set) => {
                 *homework = Homework { set, ..Homework::default() };
-                self.told.questions = None;
+                self.answers.questions = None;
             }
             HomeworkMsg::Answer(question, choice) => {
                 homework.pointing = None;
@@ -126,7 +126,7 @@ impl AppState {
     /// The question that the next click on the diagram answers.
     fn pointed_question(&self) -> Option<&Question> {
         let id = self.homework.pointing.as_ref().filter(|_| self.view == View::Lesson)?;
-        self.told.questions.as_deref()?.iter().find(|it| it.id == *id)
+        self.answers.questions.as_deref()?.iter().find(|it| it.id == *id)
     }
 
     /// The parts that can be clicked as an answer. The diagram unfolds them.
@@ -238,7 +238,7 @@ mod tests {
     #[test]
     fn a_click_on_the_picture_answers_the_question_that_waits_for_it() {
         let mut state = AppState { view: View::Lesson, ..AppState::default() };
-        state.told.questions = Some(vec![question(3)].into());
+        state.answers.questions = Some(vec![question(3)].into());
         state.update_homework(HomeworkMsg::Point(Some("q".to_owned())));
         state.point_at(Some(PartId::Quorum));
         assert!(state.homework.answers.is_empty() && state.homework.pointing.is_some(), "the ring is no choice");

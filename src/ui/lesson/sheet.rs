@@ -19,7 +19,7 @@ const MAX_EVIDENCE_LINES: usize = 2;
 
 /// The index and line count of each source; empty if the input is too long to print.
 fn texts(app: &App) -> Vec<(u32, u32)> {
-    let sources = app.state.analysis.as_ref().map_or(&[][..], |it| &*it.brief.sources);
+    let sources = app.state.analysis.as_ref().map_or(&[][..], |it| &*it.summary.sources);
     let all: Vec<(u32, u32)> = (0..).zip(sources.iter().map(|it| it.lines)).collect();
     if all.iter().map(|(_, lines)| lines).sum::<u32>() > MAX_PRINTED_LINES { Vec::new() } else { all }
 }
@@ -42,7 +42,7 @@ pub(crate) fn sheet(app: &App) -> Html {
     }
     let solutions = homework.paper == Paper::Solutions;
     let set = homework.question_set();
-    let questions = set.asked(app.state.told.questions.as_deref().unwrap_or_default());
+    let questions = set.asked(app.state.answers.questions.as_deref().unwrap_or_default());
     html! {
         <article key="handout" class="handout">
             <h1>{ app.t(strings::HEADING) }</h1>
@@ -58,7 +58,7 @@ pub(crate) fn sheet(app: &App) -> Html {
 
 /// The trainer's notes for the chosen steps.
 fn notes(app: &App) -> Html {
-    let chosen = app.state.plan.chosen(app.state.told.steps.as_deref().unwrap_or_default());
+    let chosen = app.state.plan.chosen(app.state.answers.steps.as_deref().unwrap_or_default());
     let mut minute = 0;
     let step = |step: &Step| {
         let begins = minute;

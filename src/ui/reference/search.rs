@@ -75,7 +75,7 @@ fn move_focus(app: &App) -> Callback<KeyboardEvent> {
 /// Opens the first match for the text in the field. The list on the page can still be that of an earlier text.
 fn open_first(app: &App, target: &Element) {
     let Some(field) = target.dyn_ref::<HtmlInputElement>() else { return };
-    let is_current = app.state.told.found.as_ref().is_some_and(|(query, _)| query == field.value().trim());
+    let is_current = app.state.answers.found.as_ref().is_some_and(|(query, _)| query == field.value().trim());
     if let Some(id) = app.state.best_matches(1).pop().filter(|_| is_current) {
         app.send(Msg::Found(id));
     } else if let Some(hit) = find(&field.value(), 1).into_iter().next() {
@@ -85,7 +85,7 @@ fn open_first(app: &App, target: &Element) {
 
 /// The buttons that choose how the nodes view is grouped.
 pub(crate) fn grouping(app: &App) -> Html {
-    let offered = app.state.analysis.as_ref().map_or(&[][..], |analysis| &analysis.brief.groupings);
+    let offered = app.state.analysis.as_ref().map_or(&[][..], |analysis| &analysis.summary.groupings);
     if app.state.view != View::Nodes || offered.is_empty() {
         return Html::default();
     }

@@ -98,10 +98,10 @@ pub fn write(state: &AppState) -> String {
                 line("kept", &[&input.id.to_string()]);
             }
         }
-        for Correction { source, line: at, told } in &state.wish.corrections {
-            let stamp = told.at.map(|it| it.0.to_string());
-            let values = [&told.resource, &told.namespace, &told.cluster, &stamp].map(|it| it.as_deref().unwrap_or_default());
-            line("correct", &[source, &at.to_string(), values[0], values[1], values[2], values[3], flag(told.ignored)]);
+        for Correction { source, line: at, fields } in &state.wish.corrections {
+            let stamp = fields.at.map(|it| it.0.to_string());
+            let values = [&fields.resource, &fields.namespace, &fields.cluster, &stamp].map(|it| it.as_deref().unwrap_or_default());
+            line("correct", &[source, &at.to_string(), values[0], values[1], values[2], values[3], flag(fields.ignored)]);
         }
         for Dismissal { rule, subject, reason } in &state.wish.dismissals {
             let subject = subject.clone().map_or_default(|it| part_word(&PartId::Pod(it)));
@@ -235,14 +235,14 @@ impl AppState {
             ["undone", id, origin, bytes, name] => self.pastes.undone.last_mut()?.push(read_input([id, origin, bytes, name], first)?),
             ["correct", source, line, resource, namespace, cluster, at, ignored] => {
                 let non_empty = |field: &str| Some(field.to_owned()).filter(|it| !it.is_empty());
-                let told = CorrectedFields {
+                let fields = CorrectedFields {
                     resource: non_empty(resource),
                     namespace: non_empty(namespace),
                     at: at.parse().ok().map(Stamp),
                     cluster: non_empty(cluster),
                     ignored: !ignored.is_empty(),
                 };
-                self.wish.corrections.push(Correction { source: (*source).to_owned(), line: line.parse().ok()?, told });
+                self.wish.corrections.push(Correction { source: (*source).to_owned(), line: line.parse().ok()?, fields });
             }
             ["dismiss", rule, subject, reason] => {
                 let subject = match parse_part(subject) {

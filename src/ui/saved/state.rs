@@ -123,7 +123,7 @@ impl AppState {
     /// A copy of the session for undo, without anything that a new analysis recomputes.
     pub(crate) fn snapshot(&self) -> Self {
         let pastes = Pastes { has_notice: false, refusal: None, ..self.pastes.clone() };
-        Self { pastes, analysis: None, told: Answers::default(), lines: Lines::default(), run: Run::Idle, overlay: None, ..self.clone() }
+        Self { pastes, analysis: None, answers: Answers::default(), lines: Lines::default(), run: Run::Idle, overlay: None, ..self.clone() }
     }
 
     /// Clears the session, but keeps the undo history.

@@ -84,10 +84,10 @@ fn offered_name(app: &App) -> String {
         return saved_as.name.clone();
     }
     if let Some(analysis) = &app.state.analysis {
-        if !analysis.brief.called.is_empty() {
-            return analysis.brief.called.clone();
+        if !analysis.summary.called.is_empty() {
+            return analysis.summary.called.clone();
         }
-        if let Some(incident) = analysis.brief.diagnosis.incidents.first() {
+        if let Some(incident) = analysis.summary.diagnosis.incidents.first() {
             return app.p(&incident.headline).to_string();
         }
     }

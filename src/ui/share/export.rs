@@ -104,7 +104,7 @@ pub(crate) fn saves_drill(app: &App, made: &Rc<Made>, as_page: bool) -> Callback
 /// The cluster's name for use in a file name, masked like the file's content. Empty if names are hidden.
 fn cluster_name(app: &App) -> String {
     let analysis = app.state.analysis.as_ref().filter(|_| app.state.hide == HideOptions::default());
-    app.services.client.masks().apply(analysis.map_or("", |it| it.brief.called.as_str())).into_owned()
+    app.services.client.masks().apply(analysis.map_or("", |it| it.summary.called.as_str())).into_owned()
 }
 
 fn save(app: &App, called: &str, what: &str, payload: &str, as_page: bool) {

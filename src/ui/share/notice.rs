@@ -15,7 +15,7 @@ use crate::ui::state::msg::Msg;
 
 /// The notice; nothing if no input was shared.
 pub(crate) fn shared_notice(app: &App) -> Html {
-    let summary = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| it.understood());
+    let summary = app.state.analysis.as_ref().map(|it| &it.summary).filter(|it| it.understood());
     let Some(((version, _), summary)) = app.state.shared_by.as_ref().zip(summary) else { return Html::default() };
     if app.state.received.cover.is_private {
         return html! { <p class="shared-notice" role="note">{ icon(Glyph::Look) }<span>{ app.t(share::NOT_FOR_SHARING) }</span></p> };
@@ -32,7 +32,7 @@ pub(crate) fn shared_notice(app: &App) -> Html {
                 if let Some(excerpt) = &excerpt { <strong>{ app.p(excerpt) }</strong>{ " " } }
                 <span class="soft">{ app.p(&share::shared_by(version)) }</span>
             </details>
-            if app.state.told.explanation.is_none() { { from_sender(app) } }
+            if app.state.answers.explanation.is_none() { { from_sender(app) } }
         </>
     }
 }

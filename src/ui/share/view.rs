@@ -122,7 +122,7 @@ fn scopes(state: &AppState) -> Vec<Scope> {
     if state.overlay == Some(Overlay::Assistant) {
         return vec![Scope::Assistant];
     }
-    let has_past = state.analysis.as_ref().is_some_and(|analysis| analysis.brief.diagnosis.leading_past_incident().is_some());
+    let has_past = state.analysis.as_ref().is_some_and(|analysis| analysis.summary.diagnosis.leading_past_incident().is_some());
     let incident = state.shown_incident().map(|(at, _)| at).or((has_past && state.incident_count() == 0).then_some(0)).map(Scope::Incident);
     // A lesson, a simulation and a comparison need the whole cluster. A reply keeps all that was received.
     let needs_cluster = state.view == View::Lesson || state.whatif.is_some() || !state.beside.is_empty();
@@ -138,7 +138,7 @@ fn chosen_logs(state: &AppState, scope: Scope) -> Vec<Span> {
     let Some(analysis) = state.analysis.as_ref().filter(|_| scope == Scope::Assistant) else {
         return state.log.into_iter().filter(|_| scope != Scope::Everything && state.view != View::Lesson).collect();
     };
-    let diagnosis = &analysis.brief.diagnosis;
+    let diagnosis = &analysis.summary.diagnosis;
     let roots = diagnosis.incidents.iter().filter_map(|incident| diagnosis.findings.get(incident.root));
     let proofs = roots.filter_map(|root| root.evidence.iter().next()).chain(diagnosis.unexplained.iter().map(|error| &error.evidence));
     proofs.map(|proof| proof.span).take(MAX_INCIDENTS_WITH_LOG).collect()

@@ -1,7 +1,7 @@
 //! Keeps the URL and the state in sync, so that a link reopens the same view and Back closes the inspector or leaves a level.
 
 use gloo_events::EventListener;
-use porthole_teach::drill::parcel::is_drill;
+use porthole_teach::drill::payload::is_drill;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

@@ -23,20 +23,20 @@ use crate::ui::widgets::severity::severity_mark;
 
 /// The printout; nothing unless the browser is printing.
 pub(crate) fn handout(app: &App) -> Html {
-    let Some(analysis) = app.state.analysis.clone().filter(|it| app.state.printing && it.brief.understood()) else {
+    let Some(analysis) = app.state.analysis.clone().filter(|it| app.state.printing && it.summary.understood()) else {
         return Html::default();
     };
     if app.state.view == View::Lesson {
         return sheet(app);
     }
-    let diagnosis = &analysis.brief.diagnosis;
+    let diagnosis = &analysis.summary.diagnosis;
     let scene = app.state.scene().unwrap_or_else(|| Sheet(analysis.scene.clone()));
     let (_, notes) = diagnosis.of_no_incident();
     let fact = |it: &porthole_explain::overview::Fact| html! { <div><dt>{ app.p(&it.label) }</dt><dd>{ app.p(&it.value) }</dd></div> };
     html! {
         <article key="handout" class="handout">
-            <h1>{ app.t(page::RESULT) }{ " " }{ &analysis.brief.called }</h1>
-            <dl class="handout-facts">{ for analysis.brief.facts.iter().map(fact) }</dl>
+            <h1>{ app.t(page::RESULT) }{ " " }{ &analysis.summary.called }</h1>
+            <dl class="handout-facts">{ for analysis.summary.facts.iter().map(fact) }</dl>
             if !scene.parts.is_empty() { { picture(app, &scene) } }
             if !diagnosis.incidents.is_empty() {
                 <h2>{ app.p(&incidents::incident_counts(diagnosis.incidents.len(), notes.len())) }</h2>
@@ -73,7 +73,7 @@ fn picture(app: &App, scene: &Sheet) -> Html {
 pub(crate) fn want_proofs(app: &App) {
     const MAX_FINDINGS: usize = 300;
     let Some(analysis) = app.state.analysis.clone() else { return };
-    let all = analysis.brief.diagnosis.incidents.iter().flat_map(Incident::findings).take(MAX_FINDINGS);
+    let all = analysis.summary.diagnosis.incidents.iter().flat_map(Incident::findings).take(MAX_FINDINGS);
     for span in all.filter_map(|at| analysis.finding(at)?.evidence.iter().next().map(|it| it.span)) {
         if let Some((first, _)) = analysis.lines_of(span) {
             want_lines(app, span.source.0, first, first + 1);

@@ -41,7 +41,7 @@ pub(super) fn strip(app: &App) -> Html {
 
 /// The drawer and the log need the room.
 fn shown_moments(state: &AppState) -> Option<&[KeyMoment]> {
-    let summary = &state.analysis.as_ref().filter(|_| state.drawer.is_none() && state.log.is_none())?.brief;
+    let summary = &state.analysis.as_ref().filter(|_| state.drawer.is_none() && state.log.is_none())?.summary;
     state.drawn_incident()?;
     match state.shown_incident() {
         Some((at, _)) => summary.moments.get(at).map(Vec::as_slice),

@@ -39,9 +39,9 @@ pub(crate) fn page(app: &App) -> Html {
         _ if drill.is_some() && app.state.reference.is_some() => reference_page(app),
         _ if drill.is_some() => drill.map_or_default(|it| drill_screen(app, it)),
         // With a result, the reference takes the left column instead of the whole page.
-        analysis if app.state.reference.is_some() && analysis.as_ref().is_none_or(|it| !it.brief.understood()) => reference_page(app),
+        analysis if app.state.reference.is_some() && analysis.as_ref().is_none_or(|it| !it.summary.understood()) => reference_page(app),
         _ if app.state.inputs.is_empty() => start(app),
-        Some(analysis) if analysis.brief.understood() => result_screen(app),
+        Some(analysis) if analysis.summary.understood() => result_screen(app),
         Some(_) => unusable(app),
         None => html! { <main key="waiting" class="waiting" id="main" tabindex="-1"></main> },
     };

@@ -117,7 +117,7 @@ fn view_item(app: &App, view: View, name: Text, key: Option<&'static str>, is_sh
 
 /// Whether a view has something to show. Scenes are laid out on demand, so this is judged from the report.
 fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool {
-    let summary = &analysis.brief;
+    let summary = &analysis.summary;
     let blocks = || summary.sources.iter().flat_map(|it| &it.blocks);
     let lists_objects = || blocks().any(|it| matches!(it.format.as_str(), "table" | "describe" | "objects"));
     match view {

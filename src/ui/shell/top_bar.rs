@@ -31,7 +31,7 @@ pub(crate) fn top_bar(app: &App) -> Html {
     // A drill hides the user's own inputs.
     let plays = app.state.drill.is_some();
     let has_input = !plays && !app.state.inputs.is_empty();
-    let summary = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| has_input && it.understood() && !app.state.is_homework());
+    let summary = app.state.analysis.as_ref().map(|it| &it.summary).filter(|it| has_input && it.understood() && !app.state.is_homework());
     html! {
         <header class="top-bar">
             <span class="brand">{ logo() }<span>{ app.t(page::HOME) }</span></span>

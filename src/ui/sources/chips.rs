@@ -21,7 +21,7 @@ const MAX_BLOCK_CHIPS: usize = 4;
 /// The label of the inputs' menu: `1 file`, `3 pastes`. The files in an archive are counted.
 pub(crate) fn input_count(app: &App) -> Phrase {
     let inputs = &app.state.inputs;
-    let sources = app.state.analysis.iter().flat_map(|it| it.brief.sources.iter()).filter(|it| it.stop_notice().is_none());
+    let sources = app.state.analysis.iter().flat_map(|it| it.summary.sources.iter()).filter(|it| it.stop_notice().is_none());
     let n = sources.count().max(inputs.len());
     if inputs.iter().all(|it| it.origin == Origin::Paste) {
         phrase!("{n} ‹paste|pastes›", "已粘贴 {n} 次", n = n)
@@ -32,7 +32,7 @@ pub(crate) fn input_count(app: &App) -> Phrase {
 
 /// The chips, newest first, grouped by input. The files of a folder form one group.
 pub(crate) fn chips(app: &App) -> Html {
-    let sources = app.state.analysis.as_ref().filter(|_| app.state.run == Run::Idle).map(|analysis| &*analysis.brief.sources);
+    let sources = app.state.analysis.as_ref().filter(|_| app.state.run == Run::Idle).map(|analysis| &*analysis.summary.sources);
     let mut first = 0;
     let groups = app.state.inputs.chunk_by(|a, b| a.folder().is_some() && a.folder() == b.folder()).map(|group| {
         let inputs = first..first + group.len();

@@ -40,11 +40,11 @@ const KINDS: &[&str] = &[
 
 /// The suggestion lists that all correction forms share. Render them once.
 pub(crate) fn correction_lists(app: &App) -> Html {
-    let clusters = app.state.analysis.iter().flat_map(|it| it.brief.handles.clone());
+    let clusters = app.state.analysis.iter().flat_map(|it| it.summary.handles.clone());
     html! {
         <>
-            <datalist id="told-kinds">{ for KINDS.iter().map(|kind| html! { <option value={*kind} /> }) }</datalist>
-            <datalist id="told-clusters">{ for clusters.map(|name| html! { <option value={name} /> }) }</datalist>
+            <datalist id="correction-kinds">{ for KINDS.iter().map(|kind| html! { <option value={*kind} /> }) }</datalist>
+            <datalist id="correction-clusters">{ for clusters.map(|name| html! { <option value={name} /> }) }</datalist>
         </>
     }
 }
@@ -52,7 +52,7 @@ pub(crate) fn correction_lists(app: &App) -> Html {
 /// The user's correction of a block, if any.
 pub(crate) fn correction_of_block<'a>(app: &'a App, source: &str, block: &BlockReport) -> Option<&'a CorrectedFields> {
     let corrections = &app.state.wish.corrections;
-    corrections.iter().find(|it| it.source == source && it.line == block.lines.0).map(|it| &it.told)
+    corrections.iter().find(|it| it.source == source && it.line == block.lines.0).map(|it| &it.fields)
 }
 
 /// The setter and getter of a form field. Empty text clears the correction.
@@ -73,7 +73,7 @@ pub(crate) fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
     let current = correction_of_block(app, source, block);
     let on_correct = {
         let (source, line) = (source.to_owned(), block.lines.0);
-        app.on_with(move |fields| Msg::Correct(Correction { source: source.clone(), line, told: fields }))
+        app.on_with(move |fields| Msg::Correct(Correction { source: source.clone(), line, fields }))
     };
     let field = |label: Text, kind: &'static str, list: Option<&'static str>, read: Option<&str>, (set, get): Field| {
         let (on_correct, current) = (on_correct.clone(), current.cloned().unwrap_or_default());
@@ -104,10 +104,10 @@ pub(crate) fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
         <details class="correction">
             <summary>{ app.t(if current.is_some() { correction_strings::CORRECTED } else { correction_strings::CORRECT }) }</summary>
             <form onreset={take_back}>
-                { field(correction_strings::KIND, "text", Some("told-kinds"), block.resource.as_deref(), KIND) }
+                { field(correction_strings::KIND, "text", Some("correction-kinds"), block.resource.as_deref(), KIND) }
                 { field(correction_strings::NAMESPACE, "text", None, block.namespace.as_deref().filter(|it| *it != "*"), NAMESPACE) }
                 { field(correction_strings::PRINTED, "datetime-local", None, None, PRINTED) }
-                { field(correction_strings::CLUSTER, "text", Some("told-clusters"), None, CLUSTER) }
+                { field(correction_strings::CLUSTER, "text", Some("correction-clusters"), None, CLUSTER) }
                 <label class="correction-check">
                     <input type="checkbox" checked={current.is_some_and(|it| it.ignored)} onchange={leave_out} />
                     <span>{ app.t(correction_strings::IGNORE) }</span>

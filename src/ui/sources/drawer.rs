@@ -19,8 +19,8 @@ const MAX_SOURCES: usize = 1_000;
 /// The drawer; nothing while it is closed.
 pub(crate) fn drawer(app: &App) -> Html {
     let (Some(place), Some(analysis)) = (app.state.drawer, app.state.analysis.clone()) else { return Html::default() };
-    let source = usize::try_from(place.source).ok().and_then(|index| analysis.brief.sources.get(index));
-    let all = &analysis.brief.sources;
+    let source = usize::try_from(place.source).ok().and_then(|index| analysis.summary.sources.get(index));
+    let all = &analysis.summary.sources;
     html! {
         <section class="drawer" aria-label={app.t(sources::DRAWER)}>
             <header class="drawer-header">
@@ -33,7 +33,7 @@ pub(crate) fn drawer(app: &App) -> Html {
             <div class="drawer-body">
                 <div class="drawer-sources">
                     { correction_lists(app) }
-                    { for analysis.brief.sources.iter().enumerate().take(MAX_SOURCES).map(|(at, it)| {
+                    { for analysis.summary.sources.iter().enumerate().take(MAX_SOURCES).map(|(at, it)| {
                         if all.len() <= MAX_CARDS || usize::try_from(place.source) == Ok(at) { source_card(app, at) } else { source_row(app, at, it) }
                     }) }
                     if all.len() > MAX_SOURCES { <p class="soft">{ app.p(&sources::more_files(all.len() - MAX_SOURCES)) }</p> }

@@ -20,11 +20,11 @@ pub(crate) fn secrets_card(app: &App) -> Html {
     let found = &app.state.secrets;
     let count = count(found);
     // Manifests are expected to have Secrets.
-    if count <= app.state.secrets_known || analysis.brief.diagnosis.limit == Some(Limit::OnlyManifests) {
+    if count <= app.state.secrets_known || analysis.summary.diagnosis.limit == Some(Limit::OnlyManifests) {
         return Html::default();
     }
     let holding = found.iter().zip(0..).filter(|(found, _)| usable_secrets(found).next().is_some()).take(MAX_SOURCES);
-    let named = |index: u32| analysis.brief.sources.get(index as usize).map_or("", |it| it.name.as_str());
+    let named = |index: u32| analysis.summary.sources.get(index as usize).map_or("", |it| it.name.as_str());
     html! {
         <section class="answers" aria-label={app.t(secret_strings::HEADING)} role="status">
             <h3>{ icon(Glyph::Lock) }{ " " }{ app.p(&secret_strings::found(count)) }</h3>

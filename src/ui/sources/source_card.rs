@@ -47,7 +47,7 @@ pub(crate) fn source_row(app: &App, place: usize, source: &SourceReport) -> Html
 /// The card of the source with this index in the report.
 pub(crate) fn source_card(app: &App, place: usize) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let Some(source) = analysis.brief.sources.get(place) else { return Html::default() };
+    let Some(source) = analysis.summary.sources.get(place) else { return Html::default() };
     let index = u32::try_from(place).unwrap_or(u32::MAX);
     let mut quoted = 0;
     let entries = source.blocks.iter().take(MAX_BLOCKS).map(|block| {
@@ -77,7 +77,7 @@ fn block_entry(app: &App, source: u32, name: &str, block: &BlockReport, quote: b
     let namespace =
         block.namespace.as_deref().map(|it| if it == "*" { app.t(sources::ALL_NAMESPACES).to_owned() } else { format!("-n {it}") });
     let ignored = correction_of_block(app, name, block).is_some_and(|fields| fields.ignored);
-    let doubt = match block.sure {
+    let doubt = match block.certainty {
         _ if ignored => Some(correction_strings::IGNORED),
         MatchCertainty::Likely => Some(correction_strings::LIKELY),
         MatchCertainty::Guessed if !unknown => Some(correction_strings::GUESSED),

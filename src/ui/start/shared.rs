@@ -9,7 +9,7 @@ use porthole_share::cover::Cover;
 use porthole_share::incoming::find_shared;
 use porthole_share::message::FoundLink;
 use porthole_share::notes::Notes;
-use porthole_teach::drill::parcel::is_drill;
+use porthole_teach::drill::payload::is_drill;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 

@@ -23,13 +23,13 @@ const MAX_SOURCES: usize = 12;
 
 pub(crate) fn unusable(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
-    if is_complaint(analysis.brief.sources.iter().flat_map(|source| &source.blocks)) {
+    if is_complaint(analysis.summary.sources.iter().flat_map(|source| &source.blocks)) {
         return complaint(app);
     }
     let shared = app.state.inputs.iter().all(|it| it.origin == Origin::Shared);
     html! {
         <main key="unusable" class="unusable" id="main" tabindex="-1">
-            { stop_notice(app, &analysis.brief.sources) }
+            { stop_notice(app, &analysis.summary.sources) }
             <div class="notice is-look" role="status">
                 <h1>{ icon(Glyph::Look) }{ app.t(if shared { share::BROKEN } else { notice_strings::UNUSABLE }) }</h1>
                 <p>{ app.t(if shared { share::BROKEN_WHY } else { notice_strings::UNUSABLE_WHY }) }</p>
@@ -39,8 +39,8 @@ pub(crate) fn unusable(app: &App) -> Html {
                     <h2>{ app.t(notice_strings::SEEN) }</h2>
                     { secrets_card(app) }
                     { correction_lists(app) }
-                    { for (0..analysis.brief.sources.len().min(MAX_SOURCES)).map(|index| source_card(app, index)) }
-                    if analysis.brief.sources.len() > MAX_SOURCES { <p class="soft">{ app.p(&sources::more_files(analysis.brief.sources.len() - MAX_SOURCES)) }</p> }
+                    { for (0..analysis.summary.sources.len().min(MAX_SOURCES)).map(|index| source_card(app, index)) }
+                    if analysis.summary.sources.len() > MAX_SOURCES { <p class="soft">{ app.p(&sources::more_files(analysis.summary.sources.len() - MAX_SOURCES)) }</p> }
                 </section>
                 <section>
                     <h2>{ app.t(notice_strings::INSTEAD) }</h2>

@@ -2,7 +2,7 @@
 
 use porthole_layout::request::Grouping;
 use porthole_share::MOST;
-use porthole_teach::drill::parcel::is_drill;
+use porthole_teach::drill::payload::is_drill;
 
 use crate::ui::route::Route;
 use crate::ui::state::AppState;

@@ -26,7 +26,7 @@ use crate::ui::worker::report_summary::ReportSummary;
 pub struct Analysis {
     /// Number of the run that produced it.
     pub run: u32,
-    pub brief: ReportSummary<'static>,
+    pub summary: ReportSummary<'static>,
     /// The node level without a height limit, or for a text without nodes the level on which it opens.
     pub scene: Rc<Scene>,
     /// The scene without states, computed when the homework first needs it.
@@ -44,9 +44,9 @@ impl PartialEq for Analysis {
 
 impl Analysis {
     /// In a comparison, `older` means that this is the result for the older output.
-    pub fn new(run: u32, (brief, scene): (ReportSummary<'static>, Scene), older: bool) -> Self {
-        let marks = brief.compared.first().map_or_else(|| Marks::of_repairs(&brief.diagnosis), |it| Marks::new(&it.differences, older));
-        Self { run, brief, scene: Rc::new(scene), quiet: OnceCell::new(), marks: Rc::new(marks) }
+    pub fn new(run: u32, (summary, scene): (ReportSummary<'static>, Scene), older: bool) -> Self {
+        let marks = summary.compared.first().map_or_else(|| Marks::of_repairs(&summary.diagnosis), |it| Marks::new(&it.differences, older));
+        Self { run, summary, scene: Rc::new(scene), quiet: OnceCell::new(), marks: Rc::new(marks) }
     }
 
     /// The scene without states.
@@ -60,7 +60,7 @@ impl Analysis {
         matches!(part, PartId::Group { .. } | PartId::Pod(_) | PartId::Product(_))
             || self.scene.parts.iter().any(|it| it.id == *part)
             || matches!(part, PartId::Node(_) | PartId::Component { .. }) && locate(&self.scene, part, &[]).is_some()
-            || self.brief.diagnosis.findings.iter().any(|finding| Self::undrawn(finding).as_ref() == Some(part))
+            || self.summary.diagnosis.findings.iter().any(|finding| Self::undrawn(finding).as_ref() == Some(part))
     }
 
     /// The id for a finding's subject if that is neither a pod, a node nor the cluster, and so may not be drawn.
@@ -99,23 +99,23 @@ impl Analysis {
 
     /// The objects of all findings of an incident.
     pub fn objects_of_incident(&self, incident: usize) -> BTreeSet<ObjectRef> {
-        let incident = self.brief.diagnosis.incidents.get(incident);
+        let incident = self.summary.diagnosis.incidents.get(incident);
         incident.into_iter().flat_map(Incident::findings).filter_map(|at| self.finding(at)).flat_map(|it| it.objects()).cloned().collect()
     }
 
     /// The effects of an incident, grouped into steps by cause and rule. Restatements are left out.
     pub fn effects(&self, incident: usize) -> impl Iterator<Item = &[Effect]> {
-        effect_groups(&self.brief.diagnosis, incident)
+        effect_groups(&self.summary.diagnosis, incident)
     }
 
     /// The steps of an incident for the diagram: the root, the effects, and then the impact, numbered as in the incident's card.
     pub fn chain(&self, incident: usize) -> Vec<Step> {
-        steps::steps(&self.brief.diagnosis, incident)
+        steps::steps(&self.summary.diagnosis, incident)
     }
 
     /// Every part that an incident touches, each once.
     pub fn parts_of_incident(&self, incident: usize) -> Vec<PartId> {
-        let Some(incident) = self.brief.diagnosis.incidents.get(incident) else { return Vec::new() };
+        let Some(incident) = self.summary.diagnosis.incidents.get(incident) else { return Vec::new() };
         let objects: Vec<&ObjectRef> = incident.findings().filter_map(|index| self.finding(index)).flat_map(Finding::objects).collect();
         let (mut parts, mut seen) = (self.parts_of(&objects), BTreeSet::new());
         parts.retain(|part| seen.insert(part.clone()));
@@ -124,16 +124,16 @@ impl Analysis {
 
     /// The index in this result of a finding from another result.
     pub fn find_same(&self, other: &Finding) -> Option<usize> {
-        self.brief.diagnosis.findings.iter().position(|it| it.rule == other.rule && it.subject == other.subject)
+        self.summary.diagnosis.findings.iter().position(|it| it.rule == other.rule && it.subject == other.subject)
     }
 
     pub fn finding(&self, index: usize) -> Option<&Finding> {
-        self.brief.diagnosis.findings.get(index)
+        self.summary.diagnosis.findings.get(index)
     }
 
     /// First and last line of a span, 1-based.
     pub fn lines_of(&self, span: Span) -> Option<(u32, u32)> {
-        let source = self.brief.sources.get(usize::try_from(span.source.0).ok()?)?;
+        let source = self.summary.sources.get(usize::try_from(span.source.0).ok()?)?;
         (1..=source.lines).contains(&span.line).then_some((span.line, span.last.max(span.line)))
     }
 }

@@ -95,7 +95,7 @@ impl AppState {
         if let Some(class) = &self.class {
             return Some(DiagramRequest { parts: self.lit_parts(), only_focus: !class.whole, ..request });
         }
-        let changes = self.analysis.iter().flat_map(|it| it.brief.compared.iter().take(1)).flat_map(|it| &it.differences);
+        let changes = self.analysis.iter().flat_map(|it| it.summary.compared.iter().take(1)).flat_map(|it| &it.differences);
         let changed = changes.flat_map(|it| it.objects.iter().take(3)).take(MAX_CHANGED).cloned();
         Some(DiagramRequest {
             incident: self.drawn_incident(),
@@ -127,14 +127,14 @@ impl AppState {
 
     /// Whether the diagram has faults to show by themselves.
     pub(crate) fn offers_only_faults(&self) -> bool {
-        self.drawn_incident().is_some() && self.analysis.as_ref().is_some_and(|analysis| !analysis.brief.diagnosis.incidents.is_empty())
+        self.drawn_incident().is_some() && self.analysis.as_ref().is_some_and(|analysis| !analysis.summary.diagnosis.incidents.is_empty())
     }
 
     /// The incident that the architecture unfolds and numbers. There is none in a lesson, which must not give it away, in
     /// what-if, or in a comparison until the user chooses one.
     pub fn drawn_incident(&self) -> Option<usize> {
         let compares =
-            self.analysis.as_ref().is_some_and(|it| it.brief.compared.iter().any(|comparison| !comparison.differences.is_empty()));
+            self.analysis.as_ref().is_some_and(|it| it.summary.compared.iter().any(|comparison| !comparison.differences.is_empty()));
         let is_hidden = self.view == View::Lesson || self.whatif.is_some() || compares && !self.tracing;
         (!is_hidden).then(|| self.shown_incident().map_or(0, |(at, _)| at))
     }
@@ -157,7 +157,7 @@ impl AppState {
     /// An incident with such an object, the open one first.
     fn incident_about(&self, is_wanted: &dyn Fn(&ObjectRef) -> bool) -> Option<usize> {
         let analysis = self.analysis.as_ref()?;
-        let incidents = &analysis.brief.diagnosis.incidents;
+        let incidents = &analysis.summary.diagnosis.incidents;
         let touches = |at: &usize| {
             let mut findings = incidents.get(*at).into_iter().flat_map(|it| it.findings()).filter_map(|it| analysis.finding(it));
             findings.any(|it| it.objects().any(is_wanted))
@@ -177,7 +177,7 @@ impl AppState {
 
     /// The namespaces to choose from.
     pub fn namespaces(&self) -> Vec<&str> {
-        self.analysis.iter().flat_map(|it| &it.brief.namespaces).map(String::as_str).collect()
+        self.analysis.iter().flat_map(|it| &it.summary.namespaces).map(String::as_str).collect()
     }
 
     /// Lets the next diagram open at the level of its incident.

@@ -28,7 +28,7 @@ pub struct Headline {
 impl AppState {
     /// The open incident and its index: the chosen one, or else the first that the namespace filter leaves.
     pub fn shown_incident(&self) -> Option<(usize, &Incident)> {
-        let incidents = &self.analysis.as_ref()?.brief.diagnosis.incidents;
+        let incidents = &self.analysis.as_ref()?.summary.diagnosis.incidents;
         let at = self.incident.into_iter().chain(0..incidents.len()).find(|at| self.is_listed(*at))?;
         incidents.get(at).map(|it| (at, it))
     }
@@ -36,13 +36,13 @@ impl AppState {
     /// The incident that the user or a link has opened is never hidden.
     fn is_listed(&self, at: usize) -> bool {
         let Some((analysis, namespace)) = self.analysis.as_ref().zip(self.incident_filter()) else { return true };
-        let diagnosis = &analysis.brief.diagnosis;
+        let diagnosis = &analysis.summary.diagnosis;
         (self.tracing && self.incident == Some(at))
             || diagnosis.incidents.get(at).is_some_and(|incident| diagnosis.concerns(incident, namespace))
     }
 
     pub(crate) fn incident_count(&self) -> usize {
-        self.analysis.as_ref().map_or(0, |analysis| analysis.brief.diagnosis.incidents.len())
+        self.analysis.as_ref().map_or(0, |analysis| analysis.summary.diagnosis.incidents.len())
     }
 
     /// The indices of the incidents that the namespace filter leaves.
@@ -56,13 +56,13 @@ impl AppState {
 
     /// For how many seconds an incident has lasted at least; `None` if the text does not show it.
     pub fn incident_age(&self, index: usize) -> Option<i64> {
-        let secs = self.analysis.as_ref()?.brief.incident_ages.get(index).copied().flatten();
+        let secs = self.analysis.as_ref()?.summary.incident_ages.get(index).copied().flatten();
         secs.filter(|secs| *secs >= MIN_AGE_SECS)
     }
 
     /// The incident to open in a new result: the one that the user chose in the previous result, or else the first.
     pub(super) fn same_incident(&self, next: &Analysis) -> Option<usize> {
-        let incidents = &next.brief.diagnosis.incidents;
+        let incidents = &next.summary.diagnosis.incidents;
         // A restored session knows its incident only by index.
         let noted = self.incident.filter(|at| self.analysis.is_none() && *at < incidents.len());
         let chosen = self.shown_incident().filter(|_| self.tracing).and_then(|(_, it)| self.analysis.as_ref()?.finding(it.root));
@@ -73,7 +73,7 @@ impl AppState {
 
     /// The headline; `None` until some input has been recognised.
     pub fn headline(&self) -> Option<Headline> {
-        let diagnosis = &self.analysis.as_ref().filter(|it| it.brief.understood())?.brief.diagnosis;
+        let diagnosis = &self.analysis.as_ref().filter(|it| it.summary.understood())?.summary.diagnosis;
         if let Some(namespace) = self.incident_filter().filter(|_| self.shown_incident().is_none() && !diagnosis.incidents.is_empty()) {
             let title = none_in(namespace, self.hidden_incidents());
             return Some(Headline { verdict: Verdict::NothingJudged, severity: None, title, why: None });
@@ -86,12 +86,12 @@ impl AppState {
 
     /// The short form of the open incident.
     pub(crate) fn short_answer(&self) -> Option<porthole_export::short::ShortAnswer<'_>> {
-        let (diagnosis, (_, incident)) = (&self.analysis.as_ref()?.brief.diagnosis, self.shown_incident()?);
+        let (diagnosis, (_, incident)) = (&self.analysis.as_ref()?.summary.diagnosis, self.shown_incident()?);
         porthole_export::short::ShortAnswer::new(diagnosis, incident, self.next_step())
     }
 
     fn with_case<'a, T>(&'a self, answer: impl FnOnce(&Case<'a, '_>) -> T) -> Option<T> {
-        let summary = &self.analysis.as_ref()?.brief;
+        let summary = &self.analysis.as_ref()?.summary;
         let outputs = Outputs::new(&summary.sources);
         let mut case = Case::new(&summary.diagnosis, &summary.search, &outputs);
         case.also_run = self.inputs.iter().filter_map(|input| self.pastes.command_of(input.id)).collect();

@@ -95,7 +95,7 @@ impl AppState {
     /// Whether the inputs so far have neither an output nor a command, so that the next one takes their place.
     fn has_nothing_usable(&self) -> bool {
         let Some(analysis) = self.analysis.as_ref().filter(|_| self.run == Run::Idle) else { return false };
-        analysis.brief.sources.iter().flat_map(|source| &source.blocks).all(|block| block.format == "unknown" && block.command.is_none())
+        analysis.summary.sources.iter().flat_map(|source| &source.blocks).all(|block| block.format == "unknown" && block.command.is_none())
     }
 
     /// Adds inputs to the second side of the comparison. An empty list ends the comparison.
@@ -167,7 +167,7 @@ impl AppState {
     pub(super) fn correct(&mut self, correction: Correction) {
         let corrections = &mut self.wish.corrections;
         corrections.retain(|it| (&it.source, it.line) != (&correction.source, correction.line));
-        if correction.told != parse::correction::CorrectedFields::default() {
+        if correction.fields != parse::correction::CorrectedFields::default() {
             corrections.push(correction);
         }
         self.start();
@@ -194,7 +194,7 @@ impl AppState {
     /// Drops everything that belongs to the current result.
     pub(super) fn clear_result(&mut self) {
         self.analysis = None;
-        self.told = Answers::default();
+        self.answers = Answers::default();
         self.selected = None;
         self.incident = None;
         self.tracing = false;

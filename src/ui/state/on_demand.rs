@@ -79,29 +79,29 @@ pub struct Queries {
 impl AppState {
     /// The details that are still missing.
     pub fn wanted(&self) -> Queries {
-        let explained = self.told.explanation.as_ref().map(|it| &it.part);
+        let explained = self.answers.explanation.as_ref().map(|it| &it.part);
         Queries {
             part: self.selected.clone().filter(|part| explained != Some(part)),
-            fault: self.incident_of_selected().filter(|it| self.told.fault.as_ref().is_none_or(|(of, _)| of != it)),
+            fault: self.incident_of_selected().filter(|it| self.answers.fault.as_ref().is_none_or(|(of, _)| of != it)),
             course: self.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty() && self.course().is_none()),
-            lesson: (self.view == View::Lesson && self.told.questions.is_none()).then_some(self.homework.question_set().seed),
+            lesson: (self.view == View::Lesson && self.answers.questions.is_none()).then_some(self.homework.question_set().seed),
             // The lesson view needs the steps to print the teaching notes.
-            steps: (self.class.is_some() || self.view == View::Lesson && self.told.questions.is_some()) && self.told.steps.is_none(),
-            find: self.query().filter(|it| self.told.found.as_ref().is_none_or(|(of, _)| of != it)).map(str::to_owned),
-            picture: self.layout_request().filter(|it| self.told.picture.as_ref().is_none_or(|(of, _)| of != it)),
-            diagram: self.diagram_request().filter(|it| self.told.diagram.as_ref().is_none_or(|(of, _)| of != it)),
+            steps: (self.class.is_some() || self.view == View::Lesson && self.answers.questions.is_some()) && self.answers.steps.is_none(),
+            find: self.query().filter(|it| self.answers.found.as_ref().is_none_or(|(of, _)| of != it)).map(str::to_owned),
+            picture: self.layout_request().filter(|it| self.answers.picture.as_ref().is_none_or(|(of, _)| of != it)),
+            diagram: self.diagram_request().filter(|it| self.answers.diagram.as_ref().is_none_or(|(of, _)| of != it)),
             drill: (self.overlay == Some(Overlay::Drill))
                 .then(|| DrillOrder { question: self.drill_question.settled.clone(), struck: self.struck.clone() })
-                .filter(|it| self.told.drill.as_ref().is_none_or(|(of, _)| of != it)),
-            rows: self.rows_request().filter(|it| self.told.rows.as_ref().is_none_or(|(of, _)| of != it)),
+                .filter(|it| self.answers.drill.as_ref().is_none_or(|(of, _)| of != it)),
+            rows: self.rows_request().filter(|it| self.answers.rows.as_ref().is_none_or(|(of, _)| of != it)),
         }
     }
 
     /// Whether the stage has its first picture. The worker answers in order, so work that can wait is requested only after that.
     pub(crate) fn has_drawn(&self) -> bool {
         let is_covered = self.drill.is_some() || self.class.is_some();
-        let has_stage = !is_covered && self.analysis.as_ref().is_some_and(|analysis| analysis.brief.understood());
-        !has_stage || self.picture() != Some(Picture::Architecture) || self.told.diagram.is_some()
+        let has_stage = !is_covered && self.analysis.as_ref().is_some_and(|analysis| analysis.summary.understood());
+        !has_stage || self.picture() != Some(Picture::Architecture) || self.answers.diagram.is_some()
     }
 
     /// The search query, unless it is blank.
@@ -112,7 +112,7 @@ impl AppState {
     /// The search results; `None` without a query, or until the first results arrive.
     pub fn found(&self) -> Option<Rc<BTreeSet<ObjectRef>>> {
         self.query()?;
-        self.told.found.as_ref().map(|(_, found)| found.clone())
+        self.answers.found.as_ref().map(|(_, found)| found.clone())
     }
 
     /// The request for the current view's scene; `None` for the architecture and the table.
@@ -130,15 +130,15 @@ impl AppState {
     pub fn scene(&self) -> Option<Sheet> {
         match self.layout_request() {
             None => {
-                let fitted = self.told.diagram.as_ref().map(|(_, scene)| scene);
+                let fitted = self.answers.diagram.as_ref().map(|(_, scene)| scene);
                 match (fitted, self.hides_states()) {
-                    (Some(scene), true) => self.told.quiet_diagram.clone().or_else(|| Some(Sheet(without_states(scene)))),
+                    (Some(scene), true) => self.answers.quiet_diagram.clone().or_else(|| Some(Sheet(without_states(scene)))),
                     (Some(scene), false) => Some(scene.clone()),
                     (None, _) if self.room.is_some() && self.run == Run::Idle => None,
                     (None, quiet) => self.analysis.as_ref().map(|it| Sheet(if quiet { it.quiet_scene() } else { it.scene.clone() })),
                 }
             }
-            Some(request) => self.told.picture.as_ref().filter(|(of, _)| of.picture == request.picture).map(|(_, scene)| scene.clone()),
+            Some(request) => self.answers.picture.as_ref().filter(|(of, _)| of.picture == request.picture).map(|(_, scene)| scene.clone()),
         }
     }
 
@@ -154,27 +154,27 @@ impl AppState {
             return;
         }
         if let Some(it) = answers.explanation.filter(|it| Some(&it.part) == self.selected.as_ref()) {
-            self.told.explanation = Some(it);
+            self.answers.explanation = Some(it);
         }
         if answers.found.is_some() {
-            self.told.found = answers.found;
+            self.answers.found = answers.found;
         }
         if answers.picture.is_some() {
-            self.told.picture = answers.picture;
+            self.answers.picture = answers.picture;
         }
         if let Some((request, scene)) = answers.diagram {
-            self.told.quiet_diagram = (self.view == View::Lesson).then(|| Sheet(without_states(&scene)));
-            self.told.diagram = Some((request, scene));
+            self.answers.quiet_diagram = (self.view == View::Lesson).then(|| Sheet(without_states(&scene)));
+            self.answers.diagram = Some((request, scene));
         }
         if answers.rows.is_some() {
-            self.told.rows = answers.rows;
+            self.answers.rows = answers.rows;
         }
-        self.told.drill = answers.drill.or(self.told.drill.take());
-        self.told.fault = answers.fault.or(self.told.fault.take());
-        self.told.course = answers.course.or(self.told.course.take());
-        self.told.steps = answers.steps.or(self.told.steps.take());
-        self.told.questions = answers.questions.or(self.told.questions.take());
-        self.told.excerpts = answers.excerpts.or(self.told.excerpts.take());
+        self.answers.drill = answers.drill.or(self.answers.drill.take());
+        self.answers.fault = answers.fault.or(self.answers.fault.take());
+        self.answers.course = answers.course.or(self.answers.course.take());
+        self.answers.steps = answers.steps.or(self.answers.steps.take());
+        self.answers.questions = answers.questions.or(self.answers.questions.take());
+        self.answers.excerpts = answers.excerpts.or(self.answers.excerpts.take());
     }
 }
 

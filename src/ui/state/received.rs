@@ -26,7 +26,7 @@ impl AppState {
     pub(super) fn follow_sender(&mut self, analysis: &Analysis) {
         let is_new = std::mem::take(&mut self.received.is_new);
         self.received.is_log_open = is_new && !self.received.cover.log.lines.is_empty();
-        if is_new && let Some(incident) = self.received.cover.incident_in(&analysis.brief.diagnosis) {
+        if is_new && let Some(incident) = self.received.cover.incident_in(&analysis.summary.diagnosis) {
             (self.incident, self.tracing) = (Some(incident), true);
         }
     }

@@ -17,11 +17,11 @@ impl AppState {
         self.lines = Lines::default();
         self.log = None;
         self.secrets = Rc::default();
-        let sources = |analysis: &Analysis| analysis.brief.sources.iter().map(|it| (it.name.clone(), it.lines)).collect::<Vec<_>>();
+        let sources = |analysis: &Analysis| analysis.summary.sources.iter().map(|it| (it.name.clone(), it.lines)).collect::<Vec<_>>();
         if self.analysis.as_ref().is_none_or(|before| sources(before) != sources(&analysis)) {
             self.drawer = None;
         }
-        self.wish.cluster = analysis.brief.shown;
+        self.wish.cluster = analysis.summary.shown;
         self.unfolded.clear();
         self.drill_question = Question::default();
         self.dismissing =
@@ -36,7 +36,7 @@ impl AppState {
         let run = analysis.run;
         self.analysis = Some(analysis);
         // The fetched details refer to the previous result.
-        self.told = Answers::default();
+        self.answers = Answers::default();
         self.receive_answer(run, answers);
     }
 }

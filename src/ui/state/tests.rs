@@ -42,9 +42,9 @@ fn part(id: PartId, objects: Vec<ObjectRef>) -> Part {
 /// A result with one node in its scene and one source of three lines.
 pub(crate) fn analysis(run: u32) -> Rc<Analysis> {
     let source = SourceReport { input: 0, name: "paste".to_owned(), bytes: 12, lines: 3, blocks: Vec::new(), problem: None };
-    let brief = ReportSummary { sources: vec![source].into(), ..ReportSummary::default() };
+    let summary = ReportSummary { sources: vec![source].into(), ..ReportSummary::default() };
     let scene = Scene { parts: vec![part(PartId::Node("a".to_owned()), vec![ObjectRef::node("a")])], ..Scene::default() };
-    Rc::new(Analysis::new(run, (brief, scene), false))
+    Rc::new(Analysis::new(run, (summary, scene), false))
 }
 
 pub(crate) fn analysed() -> AppState {
@@ -70,7 +70,7 @@ fn an_object_that_is_not_drawn_can_be_selected() {
     let web = ObjectRef::namespaced(Kind::Deployment, "shop", "web");
     let (stuck, node, pod) = (about(web.clone()), about(ObjectRef::node("a")), about(ObjectRef::pod(Some("shop"), "web-1")));
     let mut analysis = (*analysis(1)).clone();
-    analysis.brief.diagnosis.to_mut().findings = vec![stuck.clone(), pod.clone()];
+    analysis.summary.diagnosis.to_mut().findings = vec![stuck.clone(), pod.clone()];
     assert_eq!(analysis.explainable_part(&stuck), Some((PartId::Pod(web.clone()), false)));
     assert_eq!(analysis.explainable_part(&node), Some((PartId::Node("a".to_owned()), true)));
     assert_eq!(analysis.explainable_part(&pod), Some((PartId::Pod(pod.subject.clone()), true)));
@@ -123,8 +123,8 @@ fn clearing_can_be_undone_in_order() {
 #[test]
 fn corrections_start_a_run_and_stay_with_their_input() {
     let correction = |source: &str, line: u32, ignored: bool| {
-        let told = parse::correction::CorrectedFields { ignored, ..parse::correction::CorrectedFields::default() };
-        Msg::Correct(Correction { source: source.to_owned(), line, told })
+        let fields = parse::correction::CorrectedFields { ignored, ..parse::correction::CorrectedFields::default() };
+        Msg::Correct(Correction { source: source.to_owned(), line, fields })
     };
     let lines = |state: &AppState| state.wish.corrections.iter().map(|it| (it.source.clone(), it.line)).collect::<Vec<_>>();
     let state = state_after(&analysed(), [correction("paste", 1, true), correction("paste (2)", 7, true), correction("paste", 1, true)]);
@@ -154,7 +154,7 @@ fn the_drawer_stays_open_while_the_text_stays_the_same() {
     assert!(state_after(&state, [Msg::Analysed(analysis(run), Answers::default())]).drawer.is_some());
     let state = state_after(&state, [Msg::Offered(vec![input(3, "more", 1)])]);
     let mut other = (*analysis(state.run_no)).clone();
-    other.brief.sources = Vec::new().into();
+    other.summary.sources = Vec::new().into();
     assert!(state_after(&state, [Msg::Analysed(Rc::new(other), Answers::default())]).drawer.is_none());
 }
 
@@ -301,6 +301,6 @@ fn with_incidents() -> AppState {
     };
     let diagnosis =
         Diagnosis { findings: vec![finding.clone(), finding], incidents: vec![incident(0), incident(1)], ..Diagnosis::default() };
-    let brief = ReportSummary { diagnosis: Cow::Owned(diagnosis), ..plain.brief.clone() };
-    state_after(&state, [Msg::Analysed(Rc::new(Analysis { brief, ..Analysis::clone(&plain) }), Answers::default())])
+    let summary = ReportSummary { diagnosis: Cow::Owned(diagnosis), ..plain.summary.clone() };
+    state_after(&state, [Msg::Analysed(Rc::new(Analysis { summary, ..Analysis::clone(&plain) }), Answers::default())])
 }

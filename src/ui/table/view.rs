@@ -69,7 +69,7 @@ pub(crate) fn Table(props: &TableProps) -> Html {
             }
         })
     };
-    let Some((of, rows)) = app.state.told.rows.as_ref() else {
+    let Some((of, rows)) = app.state.answers.rows.as_ref() else {
         return html! { <p class="no-picture soft">{ app.t(notice_strings::DRAWING) }</p> };
     };
     // The old rows stay until the new ones arrive.

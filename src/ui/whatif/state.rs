@@ -124,7 +124,7 @@ impl AppState {
     /// The course of the chosen failures, once the worker has computed it.
     pub fn course(&self) -> Option<Rc<Course>> {
         let wanted = &self.whatif.as_ref()?.failures;
-        self.told.course.as_ref().filter(|(of, _)| of == wanted).map(|(_, course)| course.clone())
+        self.answers.course.as_ref().filter(|(of, _)| of == wanted).map(|(_, course)| course.clone())
     }
 
     /// Applies a what-if message.

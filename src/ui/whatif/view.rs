@@ -209,10 +209,10 @@ fn selected_part(app: &App, it: &WhatIf) -> Html {
 /// The single points of failure, worst first.
 pub(crate) fn weak(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
-    let points = &analysis.brief.weak;
+    let points = &analysis.summary.weak;
     html! {
         <>
-            if points.is_empty() { <p>{ prose(app.t(if analysis.brief.is_unranked { strings::UNRANKED } else { strings::NONE })) }</p> }
+            if points.is_empty() { <p>{ prose(app.t(if analysis.summary.is_unranked { strings::UNRANKED } else { strings::NONE })) }</p> }
             <ul class="whatif-weak">
                 { for points.iter().take(MAX_WEAK_POINTS).map(|it| html! {
                     <li>

@@ -27,7 +27,7 @@ pub(crate) fn hunks_of(app: &App, finding: &Finding) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let quote = |span: Span| {
         want_lines(app, span.source.0, span.line, span.line + 1);
-        let source = analysis.brief.sources.get(span.source.0 as usize).map_or_default(|it| it.name.clone());
+        let source = analysis.summary.sources.get(span.source.0 as usize).map_or_default(|it| it.name.clone());
         let text: Option<&str> = app.state.lines.get(span.source.0, span.line).map(|it| &**it);
         Line { source, number: span.line, text: text.unwrap_or_default().to_owned() }
     };

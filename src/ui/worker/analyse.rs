@@ -61,7 +61,7 @@ pub(crate) fn use_analysis(app: &App) {
                 match outcome {
                     Ok(Some((analysis, answers))) => {
                         let (answers, fault) = answers.map_or_else(|fault| (Answers::default(), Some(fault)), |answers| (answers, None));
-                        let state = AppState { analysis: None, told: Answers::default(), ..(*app.state).clone() };
+                        let state = AppState { analysis: None, answers: Answers::default(), ..(*app.state).clone() };
                         *shown.borrow_mut() = Some(App { state: Rc::new(state), ..app.clone() });
                         app.send(Msg::Analysed(Rc::new(analysis), answers));
                         // The analysis is shown even if fetching its details failed.

@@ -44,7 +44,7 @@ impl<'a> BareOutput<'a> {
             let names_namespace = asked.namespace.as_ref().is_some_and(|name| self.text.contains(name));
             return line.is_kubectl() && (is_chosen || if asked.names.is_empty() { names_namespace } else { self.has_names(&asked) });
         }
-        let is_of_node = self.own.logs.iter().any(|log| log.is_of_node_service()) || !self.own.provenance.units.is_empty();
+        let is_of_node = self.own.logs.iter().any(|log| log.is_of_node_service()) || !self.own.observations.units.is_empty();
         let has_form = match (line.program.as_str(), asked.verb.as_str()) {
             (_, "logs") => {
                 self.is_free_text() && !is_of_node && self.text.lines().any(|own| own.starts_with("[pod/")) == line.has("prefix")

@@ -13,7 +13,7 @@ use porthole_share::review::review_text;
 use porthole_teach::drill::Drill;
 use porthole_teach::drill::exercise::Exercise;
 use porthole_teach::drill::make::{self, make};
-use porthole_teach::drill::parcel::is_drill;
+use porthole_teach::drill::payload::is_drill;
 
 use super::open::{payload, shared_payload};
 use super::{Command, Operands, Table};

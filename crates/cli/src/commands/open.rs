@@ -9,14 +9,14 @@ use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_export::shared_comparison::second_side;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::flaw::Flaw;
-use porthole_read::ingest::link_format::wrapped::{file_of_link, is_parcel};
+use porthole_read::ingest::link_format::wrapped::{file_of_link, is_payload};
 use porthole_session::Session;
 use porthole_share::contents::NAME;
 use porthole_share::cover::Cover;
 use porthole_share::incoming::{SHARED_HEAD_LEN, find_shared, may_be_shared};
 use porthole_share::message::find_link;
 use porthole_share::notes::Notes;
-use porthole_teach::drill::parcel::is_drill;
+use porthole_teach::drill::payload::is_drill;
 
 use super::diagnose::DIAGNOSE;
 use super::diff::print_comparison;
@@ -75,7 +75,7 @@ fn open(options: &Options) -> Result<u8, Phrase> {
 /// Whether an input only begins like a link or a shared file.
 fn is_foreign(input: &Input) -> Result<bool, Phrase> {
     let head = input.bytes(SHARED_HEAD_LEN)?;
-    Ok(is_parcel(&head) && Payload::of_file(&head) == Err(Flaw::Foreign))
+    Ok(is_payload(&head) && Payload::of_file(&head) == Err(Flaw::Foreign))
 }
 
 /// The payload of the only input, if that is a shared form. Beside kubectl output, a link is removed and only mentioned.

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use porthole_base::strings::without_minute;
 use porthole_catalogue::Meaning;
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entry::{Harm, fill_slots};
 use porthole_catalogue::schema::Speaker;
-use porthole_model::identity::{WorkloadId, whole_of};
+use porthole_model::identity::{WorkloadId, scheduled_run, whole_of};
 use porthole_model::query::pods::list_names;
 use porthole_model::statement::Carrier;
 
@@ -167,7 +166,7 @@ fn who(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>, chain: &
     let names = match (objects.as_slice(), workloads.len()) {
         ([one], _) => one.name.clone(),
         (all, n @ 3..) if all.iter().all(|id| id.kind == Kind::Pod) => return say!(workloads, n),
-        _ => list_names(workloads.iter().map(|it| without_minute(it).unwrap_or(it))),
+        _ => list_names(workloads.iter().map(|it| scheduled_run(it).map_or(it.as_str(), |(name, _)| name))),
     };
     match program.filter(|_| candidate.subject.kind == Kind::Node) {
         Some(program) => say!(program_node, program, node = names),

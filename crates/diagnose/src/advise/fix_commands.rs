@@ -61,7 +61,7 @@ fn how_to_run(cluster: &Cluster, change: &FixCommands) -> Option<Wording> {
     let run = Wording::Change(change.commands.clone());
     Some(match origin.and_then(|origin| origin.typed.ssh_host.as_ref()) {
         Some(host) => run.then(&say!(run_on_host, host)),
-        None if !cluster.provenance.client.knows_cluster => run.then(&say!(fill_in_context)),
+        None if !cluster.client.knows_cluster => run.then(&say!(fill_in_context)),
         None => run,
     })
 }

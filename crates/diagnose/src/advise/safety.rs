@@ -100,7 +100,7 @@ impl Case<'_> {
         }
         self.quoted.iter().any(|message| {
             let Record::Log(fact) = message.record else { return false };
-            let unit = self.cluster.provenance.units.iter().find(|unit| unit.wrote(fact)).and_then(|unit| unit.activity());
+            let unit = self.cluster.observations.units.iter().find(|unit| unit.wrote(fact)).and_then(|unit| unit.activity());
             let has_exited = unit.map_or(fact.is_last_word(), |(it, _)| matches!(it, Activity::Failed | Activity::Restarting));
             has_exited && message.is_open() && (!states.is_empty() || fact.program.as_deref().is_some_and(is_named))
         })

@@ -82,7 +82,7 @@ fn carried_on(input: &Input<'_>, at: usize, message: &Message<'_>, chain: &Chain
         message.standing == Standing::Unknown && message.speaker == Some(Speaker::Pod) && fact.level == Level::Error && fact.count == 1;
     is_single
         && chain.cause().entry.is_superseded_by("crashloop")
-        && input.provenance.series(fact.span).is_some_and(|series| series.last.is_some() && series.lines_after >= MIN_LATER_LINES)
+        && input.observations.series(fact.span).is_some_and(|series| series.last.is_some() && series.lines_after >= MIN_LATER_LINES)
         && input.message(at + 1).is_none_or(|next| !next.statement.is_loud())
 }
 

@@ -10,7 +10,7 @@ use crate::texts::collect_intentions as texts;
 
 /// Those that the live objects do not have already.
 pub(crate) fn candidates(input: &Input<'_>, live: &[Candidate]) -> Vec<Candidate> {
-    let Some((cluster, changed)) = input.provenance.intended.as_deref() else { return Vec::new() };
+    let Some((cluster, changed)) = input.intended.as_deref() else { return Vec::new() };
     let mut lines = BTreeSet::new();
     for manifest in changed.iter().filter_map(|id| cluster.graph.spec(id)) {
         add_lines(&manifest.root, &mut lines);

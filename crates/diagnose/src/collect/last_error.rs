@@ -6,7 +6,7 @@ use porthole_catalogue::chain::Chain;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::Speaker;
-use porthole_model::provenance::Provenance;
+use porthole_model::cluster::Cluster;
 
 use crate::candidate::Candidate;
 use crate::collect::from_messages;
@@ -21,7 +21,7 @@ pub(super) fn candidate(input: &Input<'_>, others: &[Candidate]) -> Option<Candi
     let (at, message) = input.messages.iter().enumerate().next_back()?;
     let is_unknown_error = message.chain.is_none() && message.is_open() && message.statement.level >= Level::Error;
     let is_answered = others.iter().any(|it| it.is_alarm() || it.messages.contains(&at));
-    if !is_unknown_error || is_answered || !ends_last_command(&input.cluster.provenance, message) {
+    if !is_unknown_error || is_answered || !ends_last_command(input.cluster, message) {
         return None;
     }
     let error = truncate(headline(&message.statement.text.replace("\\\"", "\"")).trim().trim_end_matches('.'), MAX_TITLE_CHARS);
@@ -29,10 +29,13 @@ pub(super) fn candidate(input: &Input<'_>, others: &[Candidate]) -> Option<Candi
     Some(from_messages::candidate(input, at, message, chain))
 }
 
-fn ends_last_command(provenance: &Provenance, message: &Message<'_>) -> bool {
+fn ends_last_command(cluster: &Cluster, message: &Message<'_>) -> bool {
     let Some(origin) = message.origin.filter(|it| !it.command.is_empty() && !it.collected) else { return false };
     let line = message.statement.span;
     matches!(message.speaker, Some(Speaker::Tool | Speaker::Installer))
-        && provenance.origins_after(line).all(|later| (later.start.source, later.command_line) == (line.source, origin.command_line))
-        && provenance.series(line).is_none_or(|series| series.lines_after == 0)
+        && cluster
+            .provenance
+            .origins_after(line)
+            .all(|later| (later.start.source, later.command_line) == (line.source, origin.command_line))
+        && cluster.observations.series(line).is_none_or(|series| series.lines_after == 0)
 }

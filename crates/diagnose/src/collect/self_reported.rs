@@ -55,10 +55,10 @@ fn works_despite(cluster: &Cluster, message: &Message<'_>) -> bool {
         return false;
     }
     // Both times are in seconds before the end of the log.
-    let began = cluster.provenance.series(fact.span).and_then(|it| Some(it.silent_secs?.saturating_add(it.lasted_secs?)));
+    let began = cluster.observations.series(fact.span).and_then(|it| Some(it.silent_secs?.saturating_add(it.lasted_secs?)));
     let starts = cluster.logs.iter().filter(|it| it.signature == "pod-network-up" && it.span.source == fact.span.source);
     let own = starts.filter(|it| it.name == fact.name && it.program == fact.program);
-    own.filter_map(|it| cluster.provenance.series(it.span)?.silent_secs).any(|started| Some(started) < began)
+    own.filter_map(|it| cluster.observations.series(it.span)?.silent_secs).any(|started| Some(started) < began)
 }
 
 /// The entry, the state and the message to report. All signs of a failing object get its most informative one, so that they merge.

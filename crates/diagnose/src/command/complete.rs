@@ -138,7 +138,7 @@ mod tests {
 
     fn fix(wording: &Wording) -> Fix {
         let mut cluster = Cluster::default();
-        cluster.provenance.client.knows_cluster = true;
+        cluster.client.knows_cluster = true;
         Completer { namespace: None, names: &[], cluster: &cluster }.fix(wording)
     }
 

@@ -13,7 +13,7 @@ const UNIX_FILTERS: [&str; 8] = ["grep", "head", "tail", "sort", "cut", "awk", "
 impl Command {
     /// `namespace` is that of the finding.
     pub fn for_user(mut self, cluster: &Cluster, namespace: Option<&str>) -> Self {
-        let (client, is_change) = (&cluster.provenance.client, self.changes_cluster());
+        let (client, is_change) = (&cluster.client, self.changes_cluster());
         if client.is_namespaced {
             self.limit_to(namespace.or(client.namespaces.first().map(String::as_str)));
         }
@@ -47,7 +47,7 @@ impl Command {
     /// Whether it pipes kubectl's output into a program that the user's shell lacks, and that does more than shorten it.
     pub(super) fn needs_unix(&self, cluster: &Cluster) -> bool {
         let is_missing = |call: &Call| call.follows("|") && matches!(call.arguments().first(), Some(&("base64" | "xargs")));
-        cluster.provenance.client.shell != Shell::Unix && self.calls.iter().any(is_missing)
+        cluster.client.shell != Shell::Unix && self.calls.iter().any(is_missing)
     }
 
     /// Replaces `-A`. Without a namespace, kubectl uses the current one.

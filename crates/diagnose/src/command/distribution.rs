@@ -51,7 +51,7 @@ impl Command {
         let mut command = self.with_tools_of(distribution, !host.is_empty());
         for call in &mut command.calls {
             // A unit that the text shows exists, whatever the distribution usually has.
-            if !cluster.provenance.units.iter().any(|unit| call.texts().any(|word| word == unit.name)) {
+            if !cluster.observations.units.iter().any(|unit| call.texts().any(|word| word == unit.name)) {
                 fit_unit(call, distribution, controls);
             }
         }
@@ -105,7 +105,7 @@ impl Command {
 
 /// Whether a host runs the server or the agent of its distribution, by the unit that the text shows there.
 fn runs_server(cluster: &Cluster, host: &str) -> Option<bool> {
-    let mut units = cluster.provenance.units.iter().filter(|unit| unit.host.as_deref().is_none_or(|own| own == host));
+    let mut units = cluster.observations.units.iter().filter(|unit| unit.host.as_deref().is_none_or(|own| own == host));
     units.find_map(|unit| SERVICES.iter().find_map(|it| it.units.iter().position(|name| *name == unit.name))).map(|at| at == 0)
 }
 

@@ -10,7 +10,7 @@ use crate::texts::families_kubectl_errors as texts;
 
 /// Whether the message matches an entry of the catalogue with this signal.
 pub(crate) fn has_signal(message: &KubectlMessage, signal: &str) -> bool {
-    look_up(&message.text, Circumstances::default()).sign == signal
+    look_up(&message.text, Circumstances::default()).signal == signal
 }
 
 /// Whether the message is about the connection to the API server itself. `Error from server` does not count: it is that server's response

@@ -97,7 +97,7 @@ pub(crate) fn unknown_error<'a>(input: &'a Input<'_>, pod: &ObjectRef) -> Option
 /// Quotes an error, and the first of those that come with it. Adds their lines to the proof.
 pub(crate) fn quote_error(input: &Input<'_>, error: &LogFact, proof: &mut Proof<Wording>) -> Wording {
     let message = with_both_ends(&error.message);
-    let above = input.provenance.series(error.span).and_then(|series| series.opening.as_ref()).map(|first| (first.span, &first.value));
+    let above = input.observations.series(error.span).and_then(|series| series.opening.as_ref()).map(|first| (first.span, &first.value));
     let opening = above.or_else(|| companion(input, error).map(|first| (first.last_span, &first.message)));
     for line in opening.map(|(line, _)| line).into_iter().chain([error.last_span]) {
         proof.add(line, say!(note_log));

@@ -67,7 +67,7 @@ pub(crate) fn node_of(cluster: &Cluster, unit: &Unit) -> ObjectRef {
 
 /// The units that do not run although they should, each with the line that shows it.
 pub(crate) fn units_down(cluster: &Cluster) -> impl Iterator<Item = (&Unit, Activity, Span)> {
-    let all = cluster.provenance.units.iter().filter_map(|unit| unit.activity().map(|(activity, line)| (unit, activity, line)));
+    let all = cluster.observations.units.iter().filter_map(|unit| unit.activity().map(|(activity, line)| (unit, activity, line)));
     all.filter(|(unit, activity, line)| *activity != Activity::Running && matters(cluster, unit, *line) && !is_replaced(cluster, unit))
 }
 
@@ -89,7 +89,7 @@ fn matters(cluster: &Cluster, unit: &Unit, line: Span) -> bool {
 /// Whether something else does the unit's work on that host, so that it is a leftover.
 fn is_replaced(cluster: &Cluster, unit: &Unit) -> bool {
     let runs = |wanted: Duty| {
-        let mut others = cluster.provenance.units.iter().filter(|it| it.name != unit.name && it.is_on(unit.host.as_deref()));
+        let mut others = cluster.observations.units.iter().filter(|it| it.name != unit.name && it.is_on(unit.host.as_deref()));
         others.any(|it| duty(&it.name) == Some(wanted) && matches!(it.activity(), Some((Activity::Running, _))))
     };
     let has_pods = |role: Role| cluster.pods_of(role).next().is_some();

@@ -58,7 +58,7 @@ pub(crate) fn applications(cluster: &Cluster) -> impl Iterator<Item = &ObjectRef
 
 /// A pod of the application that the user has examined last, or of the only one.
 pub(crate) fn examined_application(cluster: &Cluster) -> Option<&ObjectRef> {
-    let typed = cluster.provenance.client.namespaces.iter().find_map(|name| application_in(cluster, Some(name)));
+    let typed = cluster.client.namespaces.iter().find_map(|name| application_in(cluster, Some(name)));
     let mut all = applications(cluster);
     typed.or_else(|| all.next().filter(|_| all.next().is_none()))
 }

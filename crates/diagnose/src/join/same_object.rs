@@ -185,7 +185,7 @@ fn is_logged_by_unit(input: &Input<'_>, cause: &Fault<'_>, effect: &Fault<'_>) -
         return false;
     }
     let is_quoted = |line| effect.evidence.iter().any(|evidence| evidence.span == line);
-    let units: &[_] = if effect.has_tag(Tag::NodeServiceDown) { &input.provenance.units } else { &[] };
+    let units: &[_] = if effect.has_tag(Tag::NodeServiceDown) { &input.observations.units } else { &[] };
     let unit = units.iter().find(|unit| unit.wrote(fact) && unit.lines().any(is_quoted));
     // A program that has given its reason did not exit because of an earlier error.
     if let Some(reason) = unit.and_then(|unit| last_word(input, unit)) {

@@ -84,7 +84,7 @@ impl Doubt {
 /// The limit, with what is in doubt if the limit is about one object or event.
 pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<Limit>, Option<Doubt>) {
     let cluster = ranked.input.cluster;
-    if let Some(skipped) = note_on(ranked, cluster.provenance.unrendered.iter().map(|folder| folder.span)) {
+    if let Some(skipped) = note_on(ranked, cluster.observations.unrendered.iter().map(|folder| folder.span)) {
         return (Some(Limit::Unsettled), Some(Doubt::Note(skipped)));
     }
     if cluster.messages.iter().any(|it| it.is_collection_gap()) {
@@ -93,7 +93,7 @@ pub(super) fn limit(ranked: &Ranked<'_, '_>, unconfirmed: &[&Other]) -> (Option<
     if let Some(alert) = ranked.candidates.iter().position(|note| note.has_tag(Tag::Alert)).filter(|_| !ranked.has_incidents) {
         return (Some(Limit::Unjudged), Some(Doubt::Note(alert)));
     }
-    if cluster.provenance.unread_lines > 0 {
+    if cluster.observations.unread_lines > 0 {
         return (Some(Limit::PartlyRead), None);
     }
     if let Some(spec) = cluster.graph.specs().iter().find(|it| it.is_cut) {
@@ -163,7 +163,7 @@ fn dump_without_application(cluster: &Cluster) -> Option<Doubt> {
 }
 
 pub(super) fn stalled_work(ranked: &Ranked<'_, '_>) -> Option<usize> {
-    note_on(ranked, ranked.input.provenance.stalls.iter().filter_map(|stall| stall.unfinished.last().copied()))
+    note_on(ranked, ranked.input.observations.stalls.iter().filter_map(|stall| stall.unfinished.last().copied()))
 }
 
 fn last_requests_failed(ranked: &Ranked<'_, '_>) -> Option<Doubt> {

@@ -20,7 +20,7 @@ const MIN_CHOSEN_REQUESTS: usize = 3;
 
 /// The last output, text or file that no format reads. `is_rest_well` says that there is no other doubt.
 pub(super) fn unjudged(cluster: &Cluster, is_rest_well: bool) -> Option<Doubt> {
-    let last = cluster.provenance.unjudged.last()?;
+    let last = cluster.observations.unjudged.last()?;
     let what = match &last.kind {
         UnjudgedKind::Output(program) => say!(output_of, program),
         UnjudgedKind::Text => say!(part_of_text),
@@ -60,6 +60,6 @@ fn fills_chosen_log(cluster: &Cluster, message: &Message<'_>) -> bool {
     let is_recent = matches!(message.standing, Standing::Recurring | Standing::Resolved(Resolution::Isolated));
     let is_chosen = message.origin.is_some_and(|origin| !origin.collected && !origin.previous_run && origin.typed.verb == "logs");
     let is_harmless = message.chain.as_ref().map(Chain::harm) == Some(Harm::None);
-    let work = || cluster.log_around(fact.last_span).and_then(|log| cluster.provenance.activity.get(&log.span));
+    let work = || cluster.log_around(fact.last_span).and_then(|log| cluster.observations.activity.get(&log.span));
     is_recent && is_chosen && !is_harmless && work().is_none_or(|activity| activity.lines == 0)
 }

@@ -118,7 +118,7 @@ fn of_log(cluster: &Cluster, fact: &LogFact, origin: Option<&Origin>) -> Option<
     if INSTALLERS.contains(&program) {
         return Some(Speaker::Installer);
     }
-    let from_journal = cluster.provenance.series(fact.span).is_some_and(|series| series.from_journal);
+    let from_journal = cluster.observations.series(fact.span).is_some_and(|series| series.from_journal);
     if from_journal || fact.is_of_node_service() || origin.is_some_and(|it| matches!(&*it.typed.program, "journalctl" | "systemctl")) {
         return Some(Speaker::Node);
     }

@@ -53,7 +53,7 @@ impl Check {
 
 /// Stores the check of each incident with its root, and that of an unexplained error with the diagnosis.
 pub(crate) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnosis) {
-    let later = cluster.provenance.earlier.last().map(|state| NewerOutputs::new(&state.cluster, cluster, |line| state.precedes(line)));
+    let later = cluster.history.earlier.last().map(|state| NewerOutputs::new(&state.cluster, cluster, |line| state.precedes(line)));
     for incident in &diagnosis.incidents {
         let members = || incident.findings().filter_map(|at| diagnosis.findings.get(at));
         let mut needs = Needs::new(cluster, members(), MAX_OBJECTS);

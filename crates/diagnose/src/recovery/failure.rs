@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
-use porthole_base::strings::{scheduled_run, split_last_part};
+use porthole_base::strings::split_last_part;
 use porthole_base::time::HOUR_SECS;
 use porthole_model::health::Health;
-use porthole_model::identity::{WorkloadId, runs_pods, whole_of};
+use porthole_model::identity::{WorkloadId, runs_pods, scheduled_run, whole_of};
 use porthole_model::log_fact::LogText;
 use porthole_model::pod::{BACK_OFF_CAP_SECS, Container};
 use porthole_model::provenance::Origin;

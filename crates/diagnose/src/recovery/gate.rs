@@ -71,7 +71,7 @@ pub(super) fn needs_work(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> boo
 fn relapse(failure: &Failure<'_>, later: &NewerOutputs<'_>) -> Option<Wording> {
     match failure {
         Failure::Start(Pod { id, .. }) | Failure::Object(id) => {
-            let states = later.now.provenance.relapses.get(id).cloned().or_else(|| states_by_events(id, later))?;
+            let states = later.now.history.relapses.get(id).cloned().or_else(|| states_by_events(id, later))?;
             Some(say!(relapse, name = id.name, n = missing_successes(&states)?))
         }
         Failure::Crash(pod) => {

@@ -110,7 +110,7 @@ impl Outdated {
             are_outages_old && is_of_ready_pod && later.then.logs_named(&alarm.subject.name).any(|fact| fact.signature == alarm.id)
         };
         self.alarms.extend(alarms.filter(|(_, alarm)| !present.is_seen_again(alarm) || is_repeated(alarm)).map(|(at, _)| at));
-        let logs = input.provenance.traffic.iter().filter(|log| is_concerned(&log.pod) && !(later.has)(log.first_line));
+        let logs = input.observations.traffic.iter().filter(|log| is_concerned(&log.pod) && !(later.has)(log.first_line));
         self.requests.extend(logs.filter_map(|log| Some(log.last?.line)));
         let objects = input.pods.keys().chain(input.others.keys());
         // A pod that has been replaced is still listed while it terminates.

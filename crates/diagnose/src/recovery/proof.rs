@@ -122,8 +122,8 @@ impl<'a> NewerOutputs<'a> {
         let Some((old, new)) = self.then.graph.spec(id).zip(self.now.graph.spec(id)) else { return false };
         let differs = |path: &&str| match (old.root.at(path), new.root.at(path)) {
             // What a share lacks is no evidence of a change.
-            (Some(before), Some(after)) if self.then.provenance.is_received => !before.is_part_of(after),
-            (None, _) if self.then.provenance.is_received => false,
+            (Some(before), Some(after)) if self.then.observations.remarks.is_received => !before.is_part_of(after),
+            (None, _) if self.then.observations.remarks.is_received => false,
             (Some(before), Some(after)) => !before.has_values_of(after),
             (before, after) => before.is_some() != after.is_some(),
         };

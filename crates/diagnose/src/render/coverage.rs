@@ -38,7 +38,7 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     }
     all.extend(of_logs(cluster));
     all.extend(checked_references::checked(cluster));
-    let unread = &cluster.provenance.remarks.unread_kinds;
+    let unread = &cluster.observations.remarks.unread_kinds;
     if !unread.is_empty() {
         all.push(phrase!("not read: {kinds}", "未读取：{kinds}", kinds = list_names(unread.iter().map(String::as_str))));
     }
@@ -59,8 +59,8 @@ fn count(kind: &str, n: usize) -> Phrase {
 
 /// What the logs add to the state of ready pods, or that there are none.
 fn of_logs(cluster: &Cluster) -> Option<Phrase> {
-    let of_sender = cluster.provenance.remarks.sender_requests;
-    let RequestCount { total: n, server_errors: failed } = of_sender.unwrap_or_else(|| cluster.provenance.request_count());
+    let of_sender = cluster.observations.remarks.sender_requests;
+    let RequestCount { total: n, server_errors: failed } = of_sender.unwrap_or_else(|| cluster.observations.request_count());
     match n {
         0 if cluster.pods.is_empty() => None,
         0 if of_sender.is_some() => Some(phrase!("no requests in the sender's logs", "发送方的日志中没有请求记录")),

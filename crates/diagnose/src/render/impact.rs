@@ -175,7 +175,7 @@ fn summary(cluster: &Cluster, workloads: usize, down: &BTreeSet<&ObjectRef>) -> 
     }
     let mut counts: Vec<(&str, usize)> = by_namespace.into_iter().collect();
     counts.order_by_key(|(namespace, _)| is_system(namespace));
-    let (pods, known) = (down.len(), cluster.provenance.pods_of_sender.unwrap_or(cluster.pods.len()));
+    let (pods, known) = (down.len(), cluster.observations.remarks.sender_pods.unwrap_or(cluster.pods.len()));
     match (counts.as_slice(), workloads) {
         ([], _) => phrase!(
             "This fault makes {pods} of the {known} listed pods unavailable.",

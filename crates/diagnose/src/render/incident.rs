@@ -53,7 +53,7 @@ pub(super) fn incident(
     }
     let own: BTreeSet<&ObjectRef> = members.iter().flat_map(|member| member.objects()).filter(|id| waiting.contains(id)).collect();
     if waiting.contains(&root.subject) && own.len() < waiting.len() {
-        let (n, known) = (waiting.len(), cluster.provenance.pods_of_sender.unwrap_or(cluster.pods.len()));
+        let (n, known) = (waiting.len(), cluster.observations.remarks.sender_pods.unwrap_or(cluster.pods.len()));
         let all =
             phrase!("{n} of the {known} listed pods are Pending.", "列出的 {known} 个 Pod 中有 {n} 个处于 Pending。", n = n, known = known);
         story.hit.insert(0, all);

@@ -99,7 +99,7 @@ fn of_state(cluster: &Cluster) -> Vec<Gap> {
     }
     if cluster.pods.is_empty() && !listed(&Kind::Pod) {
         add(phrase!("Pod status.", "Pod 的状态。"), command!("kubectl get pods -A -o wide"), pods_purpose());
-    } else if !cluster.scope.covers_all(&Kind::Pod) && !cluster.provenance.client.is_namespaced {
+    } else if !cluster.scope.covers_all(&Kind::Pod) && !cluster.client.is_namespaced {
         add(other_namespaces(cluster), command!("kubectl get pods -A -o wide"), pods_purpose());
     } else if cluster.pods.values().all(|pod| pod.node.is_none()) {
         add(

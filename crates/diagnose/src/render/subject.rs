@@ -36,7 +36,7 @@ impl<'a> Subjects<'a> {
     pub(super) fn new(cluster: &'a Cluster) -> Self {
         Self {
             cluster,
-            has_several_namespaces: cluster.namespaces().len() > 1 || cluster.provenance.namespaces_of_sender > 1,
+            has_several_namespaces: cluster.namespaces().len() > 1 || cluster.observations.remarks.sender_namespaces > 1,
             has_ready_pod: BTreeMap::new(),
         }
     }

@@ -57,6 +57,9 @@ pub struct Diagnosis {
     /// The commands that would show that the first unexplained error is over.
     #[serde(default)]
     pub check: Vec<Step>,
+    /// The namespace to which the user has limited it.
+    #[doc(hidden)]
+    pub namespace: Option<String>,
 }
 
 /// A message that no longer describes a fault.

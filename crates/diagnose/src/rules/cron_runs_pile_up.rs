@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
-use porthole_base::strings::scheduled_run;
 use porthole_base::time::{age, parse_age};
-use porthole_model::identity::WorkloadId;
+use porthole_model::identity::{WorkloadId, scheduled_run};
 use porthole_model::query::pods::{pod_line, pod_status};
 use porthole_model::workload::Outcome;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
-use porthole_base::strings::scheduled_run;
+use porthole_model::identity::scheduled_run;
 use porthole_model::query::pods::pod_line;
 use porthole_model::query::workload::replica_set;
 

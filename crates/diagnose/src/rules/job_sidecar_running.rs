@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use porthole_base::strings::scheduled_run;
+use porthole_model::identity::scheduled_run;
 use porthole_model::pod::Container;
 
 use crate::prelude::*;

@@ -6,7 +6,7 @@ use porthole_base::kind::is_foreign;
 use porthole_base::span::Span;
 use porthole_base::strings::folders_of;
 use porthole_base::strings::truncate;
-use porthole_model::provenance::{Renderer, Unrendered};
+use porthole_model::observations::{Renderer, Unrendered};
 use porthole_model::spec::{Node, is_placeholder};
 
 use crate::families::wiring::{described, dry_run, manifests};
@@ -28,7 +28,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
 
 /// The charts or overlays of a folder, with the commands that render them.
 fn not_rendered(cluster: &Cluster, renderer: Renderer) -> Option<Candidate> {
-    let all = || cluster.provenance.unrendered.iter().filter(|it| it.renderer == renderer);
+    let all = || cluster.observations.unrendered.iter().filter(|it| it.renderer == renderer);
     let folders: BTreeSet<&str> = all().map(|it| it.folder.as_str()).collect();
     // A subchart is rendered with its parent.
     let is_inside = |it: &Unrendered| folders_of(&it.folder).any(|it| folders.contains(it));

@@ -41,7 +41,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     for fact in input.logs().rev().filter(|it| !it.is_of_pod(input) && it.is_last_word()) {
         let Some(service) = fact.program.as_deref().filter(|it| is_service(it, fact)) else { continue };
         let node = fact.node(input);
-        let has_state = input.provenance.units.iter().any(|unit| unit.wrote(fact) && unit.activity().is_some());
+        let has_state = input.observations.units.iter().any(|unit| unit.wrote(fact) && unit.activity().is_some());
         if has_state || nodes.contains(&node) || is_up(input, fact) {
             continue;
         }

@@ -61,7 +61,7 @@ fn severity(cluster: &Cluster, unit: &Unit) -> Severity {
         None => Severity::Info,
         Some(Duty::Support) => Severity::Warning,
         // Another replica takes over.
-        Some(Duty::Scheduler | Duty::ControllerManager) if cluster.provenance.units.iter().any(runs) => Severity::Warning,
+        Some(Duty::Scheduler | Duty::ControllerManager) if cluster.observations.units.iter().any(runs) => Severity::Warning,
         Some(_) => Severity::Critical,
     }
 }

@@ -2,7 +2,7 @@
 
 use porthole_model::health::Health;
 use porthole_model::identity::whole_of;
-use porthole_model::provenance::Stall;
+use porthole_model::observations::Stall;
 
 use crate::families::survey::survey;
 use crate::prelude::*;
@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
     needs: "kubectl logs …",
     depth: Depth::State,
-    check: |input| input.provenance.stalls.iter().filter_map(|stall| note(input, stall)).collect(),
+    check: |input| input.observations.stalls.iter().filter_map(|stall| note(input, stall)).collect(),
     ..Rule::DEFAULT
 };
 

@@ -9,11 +9,11 @@ use porthole_base::time::Stamp;
 use porthole_base::{phrase, text};
 use porthole_model::cluster::Cluster;
 use porthole_model::health::Health;
+use porthole_model::history::EarlierState;
 use porthole_model::identity::WorkloadId;
 use porthole_model::moment::{Grade, Moment, MomentKind, moments_of};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
-use porthole_model::provenance::EarlierState;
 use serde::{Deserialize, Serialize};
 
 use crate::result::diagnosis::Diagnosis;
@@ -129,7 +129,7 @@ fn while_failing(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) 
     }
     let has_clock = starts().any(|moment| moment.when.is_clock());
     // After a further paste, the state of the object may be older than the end of the text.
-    if cluster.health(&root.subject) == Health::Harmed && cluster.provenance.earlier.is_empty() {
+    if cluster.health(&root.subject) == Health::Harmed && cluster.history.earlier.is_empty() {
         let now = cluster.now.as_ref().filter(|_| has_clock).map_or(When::SecondsAgo(0), |now| When::At(now.value));
         all.push(KeyMoment::new(now, Stage::StillFailing, STILL_FAILING));
     }

@@ -49,6 +49,7 @@ impl Diagnosis {
 
     /// Removes the incidents, notes and errors of the other namespaces.
     pub(crate) fn limit_to(&mut self, namespace: &str) {
+        self.namespace = Some(namespace.to_owned());
         let (kept, hidden): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.incidents).into_iter().partition(|incident| self.concerns(incident, namespace));
         self.incidents = kept;

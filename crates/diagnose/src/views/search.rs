@@ -77,12 +77,11 @@ pub struct Survey {
 
 impl Search {
     pub fn new(cluster: &Cluster, diagnosis: &Diagnosis) -> Self {
-        let provenance = &cluster.provenance;
         let mut search = Self {
-            lacks_logs: !cluster.pods.is_empty() && cluster.log_texts.is_empty() && provenance.remarks.sender_requests.is_none(),
+            lacks_logs: !cluster.pods.is_empty() && cluster.log_texts.is_empty() && cluster.observations.remarks.sender_requests.is_none(),
             pod_count: PodCount::new(cluster),
-            filter: provenance.chosen_namespace.clone(),
-            empty_logs: provenance.cautions.empty_logs.clone(),
+            filter: diagnosis.namespace.clone(),
+            empty_logs: cluster.observations.cautions.empty_logs.clone(),
             surroundings: surroundings(cluster).iter().filter_map(|suggestion| suggestion.fitted(cluster, None)).collect(),
             ..Self::default()
         };
@@ -112,9 +111,9 @@ impl Search {
         let name_of = |pod: &ObjectRef| pod.namespace.clone().unwrap_or_default();
         let is_surveyed = |name: &&String| cluster.has_collected_logs(&ObjectRef::pod(Some(name), POD));
         let reported = diagnosis.findings.iter().find_map(|symptom| symptom.reported()?.namespace.clone());
-        let shown = (cluster.provenance.chosen_namespace.clone().or(reported))
+        let shown = (diagnosis.namespace.clone().or(reported))
             .or_else(|| examined_application(cluster).map(name_of))
-            .or_else(|| cluster.provenance.client.namespaces.first().filter(is_surveyed).cloned());
+            .or_else(|| cluster.client.namespaces.first().filter(is_surveyed).cloned());
         let mut all: Vec<String> = applications(cluster).map(name_of).collect();
         self.applications = all.iter().chain(&shown).cloned().collect();
         // What fails for the user may be an add-on, such as Grafana.
@@ -260,7 +259,7 @@ fn surroundings(cluster: &Cluster) -> Vec<Suggestion> {
         all.push(
             command!("kubectl logs{of} {name} {options}", of = namespace_flag(id), name = id.name, options).suggest(say!(shows_controller)),
         );
-    } else if !cluster.scope.covers_all(&Kind::Pod) && controller.is_none() && !cluster.provenance.client.is_namespaced {
+    } else if !cluster.scope.covers_all(&Kind::Pod) && controller.is_none() && !cluster.client.is_namespaced {
         all.push(command!("kubectl get pods -A -o wide").suggest(say!(shows_other_pods)));
     }
     all

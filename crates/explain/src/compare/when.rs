@@ -7,7 +7,7 @@ use crate::compare::comparison::KnownBy;
 
 /// Whether the second text is the older, and how that is known.
 pub(super) fn is_second_older(first: &Cluster, second: &Cluster) -> (bool, KnownBy) {
-    let (own, its) = (&first.provenance.versions, &second.provenance.versions);
+    let (own, its) = (&first.history.versions, &second.history.versions);
     let mut signs = Signs::default();
     for (pod, other) in first.pods.iter().filter_map(|(id, pod)| Some((pod, second.pods.get(id)?))) {
         signs.add(&Dates::of_pod(pod, own), &Dates::of_pod(other, its));

@@ -206,8 +206,8 @@ pub(crate) fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Ve
     let mut items = Vec::new();
     let mut failed = None;
     let states = states(pod, &statements, failed_stage(finding, id));
-    let fails = states.iter().any(|it| it.3 == State::Failed);
-    for (stage, name, what, state) in states {
+    let fails = states.iter().any(|it| it.state == State::Failed);
+    for StageState { stage, name, what, state } in states {
         let mut item = Item::new(state, name.phrase());
         item.why = what.phrase();
         item.notes = pod.filter(|_| state != State::NotShown).map_or_default(|pod| notes(pod, stage, state));
@@ -250,9 +250,17 @@ pub fn sources<'a>(cluster: &'a Cluster, id: &ObjectRef) -> (Option<&'a Pod>, Ve
     (pod, statements)
 }
 
+pub struct StageState {
+    pub stage: Stage,
+    pub name: Text,
+    /// What happens in this stage.
+    pub what: Text,
+    pub state: State,
+}
+
 /// The stages of a pod with their states. `pod` is `None` if only events are known. `statements` must be sorted newest first.
 /// The `diagnosed` stage is the one that fails, even if the pod's STATUS suggests another.
-pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option<Stage>) -> Vec<(Stage, Text, Text, State)> {
+pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option<Stage>) -> Vec<StageState> {
     let error = statements.iter().find(|it| stage_of(it).is_some_and(|(_, fails)| fails));
     // A readiness probe also fails after each kill, so its error is often the newest.
     let is_killed = |pod: &Pod| pod_status(pod) == "Running" && statements.iter().any(|it| stage_of(it) == Some((Stage::StaysUp, true)));
@@ -296,7 +304,7 @@ pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option
         }
     };
     let steps = STAGES.into_iter().filter(|(stage, ..)| *stage != Stage::Init || has_init);
-    steps.map(|(stage, name, what)| (stage, name, what, state(stage))).collect()
+    steps.map(|(stage, name, what)| StageState { stage, name, what, state: state(stage) }).collect()
 }
 
 /// The explanation for a pod that the kubelet evicted or rejected, at any stage.

@@ -7,6 +7,7 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_model::cluster::Cluster;
 use porthole_model::graph::Relation;
+use porthole_model::identity::groups::owned_pods;
 use porthole_model::identity::{Basis, identify};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -16,7 +17,6 @@ use porthole_model::records::{custom_kinds, record};
 use porthole_model::spec::Spec;
 
 use crate::panel::draft::Draft;
-use crate::panel::facts::object::owned_pods;
 
 pub(super) fn add(draft: &mut Draft<'_>, part: &PartId) {
     let cluster = draft.cluster();

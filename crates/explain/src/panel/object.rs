@@ -6,6 +6,7 @@ use porthole_base::span::Span;
 use porthole_diagnose::command::{command, namespace_flag};
 use porthole_model::cluster::Other;
 use porthole_model::identity::UNKNOWN_KIND;
+use porthole_model::identity::groups::owned_pods;
 use porthole_model::object_ref::ObjectRef;
 
 use crate::flags::config;
@@ -44,7 +45,7 @@ pub(crate) fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     let found = cluster.others.get(id);
     draft.add_findings(id);
-    let pods = facts::object::owned_pods(cluster, id);
+    let pods = owned_pods(cluster, id);
     for pod in pods.iter().filter(|it| it.is_well() == Some(false)).take(MAX_PODS) {
         draft.add_serious_findings(&pod.id);
     }

@@ -13,7 +13,7 @@ pub(crate) fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {
     let Scene { parts, edges, .. } = scene;
     for edge in edges {
         let objects = |id: &PartId| parts.iter().find(|it| it.id == *id).map_or(&[][..], |it| &it.objects);
-        let (what, told, default) = match (&edge.from, &edge.to) {
+        let (what, configured, default) = match (&edge.from, &edge.to) {
             (PartId::Kubectl, _) => {
                 let endpoint = cluster.endpoints.first().map(|it| &it.value);
                 // An address without a port uses that of HTTPS.
@@ -32,7 +32,8 @@ pub(crate) fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {
                 )
             }
         };
-        edge.purpose = Some(Caption::Talks { what, told: told.is_some(), port: told.unwrap_or_else(|| default.to_owned()) });
+        edge.purpose =
+            Some(Caption::Talks { what, is_configured: configured.is_some(), port: configured.unwrap_or_else(|| default.to_owned()) });
     }
 }
 

@@ -11,8 +11,8 @@ mod refusals;
 mod replicas;
 mod subject;
 
-use porthole_base::i18n::Text;
 use porthole_explain::incident::State;
+use porthole_explain::incident::start::StageState;
 use porthole_model::object_ref::ObjectRef;
 
 use self::panel::{Panel, Strip};
@@ -94,7 +94,7 @@ pub(super) fn draw(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>
 }
 
 fn stages(subject: &Subject<'_>) -> Vec<Card> {
-    let card = |(_, name, _, state): &(_, Text, _, State)| {
+    let card = |StageState { name, state, .. }: &StageState| {
         let health = match state {
             State::Done => Health::Ok,
             State::Failed => Health::Broken,

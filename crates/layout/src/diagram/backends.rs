@@ -81,5 +81,5 @@ impl Band for Backends {
 }
 
 fn purpose() -> Caption {
-    Caption::Talks { what: EdgePurpose::Spread, port: String::new(), told: false }
+    Caption::Talks { what: EdgePurpose::Spread, port: String::new(), is_configured: false }
 }

@@ -214,7 +214,7 @@ fn peer<'a>(scene: &'a Scene, selected: &Part, end: End) -> Option<&'a Part> {
 fn proof(scene: &Scene, end: End, (from, to): (&Part, &Part)) -> Option<Text> {
     let node = if matches!(from.id, PartId::Node(_)) { Some(from) } else { from.parent.and_then(|at| scene.parts.get(at)) };
     let is_ready = |it: &Caption| matches!(it, Caption::Verbatim(status) if status.split(',').next() == Some("Ready"));
-    let is_configured = |edge: &Edge| joins(edge, from, to) && matches!(edge.purpose, Some(Caption::Talks { told: true, .. }));
+    let is_configured = |edge: &Edge| joins(edge, from, to) && matches!(edge.purpose, Some(Caption::Talks { is_configured: true, .. }));
     if end == End::Kubelet && from.health == Health::Ok && node.is_some_and(|it| it.captions.iter().any(is_ready)) {
         Some(text!("the node is Ready", "节点为 Ready"))
     } else {

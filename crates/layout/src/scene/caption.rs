@@ -121,7 +121,7 @@ pub enum Caption {
         /// The port; empty if it is unknown and there is no documented default.
         port: String,
         /// Whether it comes from the text; otherwise it is the default.
-        told: bool,
+        is_configured: bool,
     },
     /// A text in both languages.
     Words(Phrase),

@@ -12,7 +12,7 @@ use porthole_model::query::replicas::pods_behind;
 use porthole_model::query::services::is_external_name;
 use porthole_session::report::Report;
 
-use crate::objects::{controller_of, find_object};
+use crate::objects::find_object;
 
 /// The target of a Service.
 #[derive(Debug, PartialEq, Eq)]
@@ -42,7 +42,7 @@ impl<'a> Index<'a> {
         let mut res = Self { report, by_address: OnceLock::new(), slices: BTreeMap::new() };
         for it in report.cluster.others.values().filter(|it| it.id.kind == Kind::EndpointSlice) {
             let service = it.fields.get("metadata.labels.kubernetes.io/service-name").map(|it| it.value.as_str());
-            let owned = controller_of(it).map(|(_, name)| name);
+            let owned = it.owner().map(|(_, name)| name);
             // A slice is named after its Service, with five random characters at the end.
             let named = it.id.name.rsplit_once('-').map(|(name, _)| name);
             if let Some(service) = service.or(owned).or(named) {

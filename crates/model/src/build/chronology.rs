@@ -72,7 +72,8 @@ impl<'a> Chronology<'a> {
     /// `Greater` if the first part is newer; `Equal` if they are one moment, if nothing shows their order, or if they may be of two places.
     pub(super) fn compare(&self, one: u32, other: u32) -> Ordering {
         let Some((first, second)) = self.parts.get(one).zip(self.parts.get(other)) else { return Ordering::Equal };
-        let is_corrected = [first, second].iter().any(|part| part.context.told.as_ref().is_some_and(|correction| correction.at.is_some()));
+        let is_corrected =
+            [first, second].iter().any(|part| part.context.correction.as_ref().is_some_and(|correction| correction.at.is_some()));
         let by_user = if is_corrected { known(self.parts.printed(one), self.parts.printed(other)) } else { Ordering::Equal };
         if by_user.is_ne() || self.is_switched(first, second) || (!self.signs(one, other).has_common_pod && may_be_apart(first, second)) {
             return by_user;

@@ -12,7 +12,7 @@ use crate::build::logs::Logs;
 use crate::build::observed::Observed;
 use crate::build::part::Part;
 use crate::build::specs::Specs;
-use crate::provenance::Cautions;
+use crate::observations::Cautions;
 
 /// What a builder has read.
 pub struct Detached {
@@ -59,7 +59,7 @@ impl Builder {
                 command: (!Rc::ptr_eq(&context.asked, &previous.asked)).then(|| Box::new((*context.asked).clone())),
                 path: (!Rc::ptr_eq(&context.path, &previous.path)).then(|| context.path.to_string()),
                 typed: (!Rc::ptr_eq(&context.typed, &previous.typed)).then(|| (*context.typed).clone()),
-                correction: context.told.as_deref().cloned().map(Box::new),
+                correction: context.correction.as_deref().cloned().map(Box::new),
                 command_seen: context.command_seen,
             };
             previous = context;
@@ -80,7 +80,7 @@ impl Detached {
                 asked: change.command.map_or_else(|| Rc::clone(&current.asked), Rc::from),
                 path: change.path.map_or_else(|| Rc::clone(&current.path), Rc::from),
                 typed: change.typed.map_or_else(|| Rc::clone(&current.typed), Rc::new),
-                told: change.correction.map(Rc::from),
+                correction: change.correction.map(Rc::from),
                 command_seen: change.command_seen,
             };
             current.clone()

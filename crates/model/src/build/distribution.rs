@@ -236,12 +236,11 @@ fn by_programs(cluster: &Cluster) -> Option<Inference> {
 
 /// From what a host shows: its units, the tags of its journal, and the paths in commands and messages.
 fn by_host_text(cluster: &Cluster) -> Option<Inference> {
-    let provenance = &cluster.provenance;
-    let units = provenance.units.iter().filter_map(|unit| Some((unit.name.as_str(), unit.lines().next()?)));
+    let units = cluster.observations.units.iter().filter_map(|unit| Some((unit.name.as_str(), unit.lines().next()?)));
     let tags = cluster.log_texts.iter().filter_map(|log| Some((log.program.as_deref()?, log.span)));
     let of_hosts = || cluster.logs.iter().filter(|fact| fact.namespace.is_none());
     let tags = tags.chain(of_hosts().filter_map(|fact| Some((fact.program.as_deref()?, fact.span))));
-    let commands = provenance.origins.iter().map(|origin| (origin.command.as_str(), origin.start));
+    let commands = cluster.provenance.origins.iter().map(|origin| (origin.command.as_str(), origin.start));
     let texts = units.chain(tags).chain(commands).chain(of_hosts().map(|fact| (fact.message.as_str(), fact.last_span)));
     let traces = texts.filter_map(|(text, span)| {
         let by_name = ["k3s", "rke2", "k0s"].into_iter().find(|name| *name == text).map(|name| (name, name));

@@ -33,9 +33,13 @@ use crate::build::{by_events, current, platform, scope, subject, topology};
 use crate::client::Client;
 use crate::cluster::Cluster;
 use crate::graph::Graph;
+use crate::history::EarlierState;
+use crate::history::History;
 use crate::object_ref::ObjectRef;
+use crate::observations::Observations;
+use crate::observations::{Cautions, Series};
 use crate::pod::Pod;
-use crate::provenance::{Cautions, EarlierState, Provenance, Series};
+use crate::provenance::Provenance;
 use crate::recognise::recognise_pod;
 use crate::spec::Spec;
 use crate::timing::Timing;
@@ -80,13 +84,13 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
         for turn in turns {
             let mut state = input.state_before(turn, at, &seen, &chronology, stock.clone());
             subject::keep_guesses(&mut seen, &state.cluster);
-            guessed.extend(&state.cluster.provenance.guessed);
-            state.cluster.provenance.guessed.clone_from(&guessed);
+            guessed.extend(&state.cluster.observations.guessed);
+            state.cluster.observations.guessed.clone_from(&guessed);
             earlier.push(state);
         }
         let mut cluster = input.cluster((at, name), seen, &chronology, &superseded, &mut stock);
-        cluster.provenance.guessed.append(&mut guessed);
-        cluster.provenance.earlier = earlier;
+        cluster.observations.guessed.append(&mut guessed);
+        cluster.history.earlier = earlier;
         clusters.push(cluster);
     }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
@@ -149,27 +153,33 @@ impl Input {
         let provenance = Provenance {
             origins: origins(chronology, at),
             timing: Timing { pastes: self.pastes.clone(), is_sequence: chronology.is_sequence(), newest: Vec::new() },
+        };
+        let observations = Observations {
             series: self.series.clone(),
-            versions: parts.all.iter().filter(|part| part.cluster == at).flat_map(|part| part.versions.iter().copied()).collect(),
             units: units(of_parts(&self.units, &is_own).cloned().collect()),
             traffic: traffic.map(|(_, log)| log).collect(),
             stalls: of_parts(&logs.stalls, &is_own).cloned().collect(),
             directories: of_parts(&logs.directories, &is_own).cloned().collect(),
             port_holders: of_parts(&logs.port_holders, &is_own).cloned().collect(),
-            revisions: take_revisions(specs, parts, at),
             cautions: self.cautions.clone(),
             activity: logs.activity.clone(),
-            relapses: relapses(&seen),
-            ..Provenance::default()
+            ..Observations::default()
         };
-        let mut cluster = Cluster { name, log_texts: of_parts(&logs.texts, &is_own).cloned().collect(), provenance, ..Cluster::default() };
+        let history = History {
+            versions: parts.all.iter().filter(|part| part.cluster == at).flat_map(|part| part.versions.iter().copied()).collect(),
+            revisions: take_revisions(specs, parts, at),
+            relapses: relapses(&seen),
+            ..History::default()
+        };
+        let log_texts = of_parts(&logs.texts, &is_own).cloned().collect();
+        let mut cluster = Cluster { name, log_texts, provenance, observations, history, ..Cluster::default() };
         let current = current::merge(seen, chronology, specs, &mut cluster);
         let running: Vec<_> = of_parts(&logs.containers, &is_own).collect();
         gather(&mut cluster, current, &running, parts, at);
         platform::platform(&mut cluster);
         let calls: Vec<_> = of_parts(&logs.calls, &is_own).collect();
         cluster.graph = Graph::new(&cluster, specs.take(&cluster), specs.notes.clone(), &calls);
-        cluster.provenance.intended = intended(&cluster, specs).map(Box::new);
+        cluster.intended = intended(&cluster, specs).map(Box::new);
         cluster
     }
 }
@@ -240,7 +250,7 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, running: &[&Seen<Obj
             Observation::Listing(it) => cluster.scope.listings.push(*it),
             Observation::Endpoint(it) => cluster.endpoints.push(*it),
             Observation::Message(it) => cluster.messages.push(*it),
-            Observation::Alert(alert) => cluster.provenance.alerts.push(*alert),
+            Observation::Alert(alert) => cluster.observations.alerts.push(*alert),
             Observation::Check(it) => cluster.checks.push(*it),
             Observation::ClientVersion(it) => cluster.client_version = Some(*it),
             Observation::ServerVersion(it) => cluster.version = Some(*it),
@@ -248,10 +258,10 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, running: &[&Seen<Obj
             Observation::Log(it) => cluster.logs.push(*it),
         }
     }
-    cluster.messages.retain(|message| !cluster.provenance.remarks.read(&message.text));
+    cluster.messages.retain(|message| !cluster.observations.remarks.read(&message.text));
     cluster.access = access(parts, at);
     let uids: Vec<_> = parts.all.iter().filter(|part| part.cluster == at).map(|part| &part.uids).collect();
-    cluster.provenance.events_of_predecessors = events_of_predecessors(&uids);
+    cluster.history.events_of_predecessors = events_of_predecessors(&uids);
     cluster.scope.dumps = dumps(parts, at);
     if !parts.is_partial {
         scope::whole_dump(&mut cluster.scope);
@@ -276,8 +286,8 @@ fn gather(cluster: &mut Cluster, current: Vec<Observation>, running: &[&Seen<Obj
     reported_pods::add(cluster, running);
     subject::from_states(cluster, parts);
     complete(cluster);
-    cluster.provenance.is_received = parts.all.iter().any(|part| part.context.path.starts_with(SHARED));
-    cluster.provenance.client = Client::new(cluster);
+    cluster.observations.remarks.is_received = parts.all.iter().any(|part| part.context.path.starts_with(SHARED));
+    cluster.client = Client::new(cluster);
 }
 
 /// The connection flags of kubectl. If commands differ, prefer flags that name the cluster, then the shortest: impersonation in one command
@@ -330,7 +340,7 @@ fn complete(cluster: &mut Cluster) {
         .events
         .iter()
         .enumerate()
-        .filter(|(_, event)| !cluster.provenance.is_of_predecessor(event.span))
+        .filter(|(_, event)| !cluster.history.is_of_predecessor(event.span))
         .filter_map(|(at, event)| Some((event.object.clone().filter(|id| id.kind == Kind::Pod)?, at)))
         .collect();
     about.order();

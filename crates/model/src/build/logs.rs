@@ -25,8 +25,8 @@ use crate::graph::LoggedAddress;
 use crate::log_fact::LogText;
 use crate::masking;
 use crate::object_ref::{ObjectRef, POD};
+use crate::observations::{Activity, Directory, Series, Stall};
 use crate::pod_in::{pod_in, reconciled_in};
-use crate::provenance::{Activity, Directory, Series, Stall};
 use crate::traffic::Traffic;
 
 /// Maximum number of facts in a text; further meanings are dropped.

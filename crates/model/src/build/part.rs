@@ -212,7 +212,7 @@ impl Parts {
     /// When it was printed, if known.
     pub(crate) fn printed(&self, part: u32) -> Option<Stamp> {
         let part = self.get(part)?;
-        part.context.told.as_ref().and_then(|correction| correction.at).or(part.newest.as_ref().map(|it| it.value))
+        part.context.correction.as_ref().and_then(|correction| correction.at).or(part.newest.as_ref().map(|it| it.value))
     }
 
     /// The hash of its source.

@@ -49,7 +49,7 @@ pub(super) fn partition(parts: &mut Parts) -> Vec<Option<String>> {
 
 /// The cluster name from the user's correction.
 fn corrected_cluster(part: &Part) -> Option<&str> {
-    part.context.told.as_ref()?.cluster.as_deref()
+    part.context.correction.as_ref()?.cluster.as_deref()
 }
 
 /// The cluster with that name, or with a node of that name; otherwise a new one.

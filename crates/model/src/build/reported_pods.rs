@@ -32,7 +32,7 @@ pub(super) fn add(cluster: &mut Cluster, running: &[&Seen<ObjectRef>]) {
         let is_gone =
             if on_nodes.is_empty() { running_workloads.contains(id.workload().1) } else { !on_nodes.contains_key(id.name.as_str()) };
         let Some(last) = errors.iter().max_by_key(|error| error.last_span) else { continue };
-        let is_silent = cluster.provenance.series(last.span).is_some_and(|series| series.silent_secs > Some(BACK_OFF_CAP_SECS));
+        let is_silent = cluster.observations.series(last.span).is_some_and(|series| series.silent_secs > Some(BACK_OFF_CAP_SECS));
         if !is_gone && !is_silent && errors.iter().map(|error| error.count).sum::<u64>() >= MIN_ERRORS {
             let status = failure_words().find(|word| last.message.contains(&format!(" with {word}:"))).unwrap_or("ContainerCreating");
             statuses.entry(id).or_insert_with(|| Seen::new(status.to_owned(), last.last_span));

@@ -10,7 +10,7 @@ use porthole_read::parse::record::Record;
 
 use crate::build::budget::Budget;
 use crate::build::{Builder, finish};
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Extent};
 use crate::spec::{Content, Node, Spec};
 
 /// The kinds in which Kustomize also sets the namespace of a reference.
@@ -84,13 +84,13 @@ impl Sink for Builders {
 pub(super) fn clusters(mut builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let roots = std::mem::take(&mut builder.roots);
     let mut clusters = finish::finish(builder, digests);
-    for cluster in &mut clusters {
-        cluster.provenance.is_beside_kustomizations = !roots.is_empty();
+    for cluster in clusters.iter_mut().filter(|_| !roots.is_empty()) {
+        cluster.extent = Extent::BesideKustomizations;
     }
     for (root, builder) in roots {
         for mut cluster in finish::finish(builder, digests) {
             cluster.name = Some(root.clone());
-            cluster.provenance.is_kustomization = true;
+            cluster.extent = Extent::Kustomization;
             clusters.push(cluster);
         }
     }

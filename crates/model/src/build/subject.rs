@@ -30,7 +30,7 @@ pub(super) fn from_states(cluster: &mut Cluster, parts: &Parts) {
 /// Gives the nameless logs the pods that they have in an earlier state. After a repair, no failing pod is left that they would fit.
 pub(super) fn keep_guesses(seen: &mut [Observed], earlier: &Cluster) {
     let guessed: BTreeMap<_, _> =
-        earlier.logs.iter().filter(|log| earlier.provenance.guessed.contains(&log.span)).map(|log| (log.span, log)).collect();
+        earlier.logs.iter().filter(|log| earlier.observations.guessed.contains(&log.span)).map(|log| (log.span, log)).collect();
     for observed in seen {
         if let Observation::Log(log) = &mut observed.what
             && let Some(named) = guessed.get(&log.span)

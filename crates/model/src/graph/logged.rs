@@ -109,7 +109,7 @@ fn proxied(cluster: &Cluster, graph: &Graph, known: &[Reference]) -> Vec<Referen
     let routed: BTreeSet<&ObjectRef> =
         known.iter().filter(|reference| reference.relation == Relation::Routes).map(|reference| &reference.wanted).collect();
     let mut references = Vec::new();
-    for log in &cluster.provenance.traffic {
+    for log in &cluster.observations.traffic {
         let Some(proxy) = cluster.pod_named(log.pod.namespace.as_deref(), &log.pod.name).map(|pod| &pod.id) else { continue };
         let from = graph.workload_of(cluster, proxy).map_or(proxy, |workload| &workload.id);
         for flow in log.backends() {

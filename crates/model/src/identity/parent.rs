@@ -1,10 +1,10 @@
 //! The object that created a pod: by its owner reference, else by the names in the text, else by the shape of its name.
 
 use porthole_base::kind::Kind;
-use porthole_base::strings::{MAX_PREFIX_LEN, has_random_end, split_last_part, without_generated, without_minute, without_ordinal};
+use porthole_base::strings::{MAX_PREFIX_LEN, has_random_end, split_last_part, without_generated, without_ordinal};
 
 use crate::cluster::Cluster;
-use crate::identity::{DIRECT_CONTROLLERS, WorkloadId, beside};
+use crate::identity::{DIRECT_CONTROLLERS, WorkloadId, beside, scheduled_run};
 use crate::object_ref::ObjectRef;
 use crate::pod::Pod;
 
@@ -48,7 +48,7 @@ pub(super) fn parent_by_name<'a>(cluster: &'a Cluster, pod: &'a ObjectRef) -> Op
         return Some(of_cut_name(cluster, pod, stem));
     }
     let (prefix, _) = pod.name.rsplit_once('-')?;
-    if without_minute(prefix).is_some() && !is_shown(Kind::Deployment, stem) {
+    if scheduled_run(prefix).is_some() && !is_shown(Kind::Deployment, stem) {
         return found(Kind::Job, prefix, KnownBy::Suffix);
     }
     if prefix != stem && !is_shown(Kind::Job, prefix) && !is_shown(Kind::DaemonSet, prefix) {
@@ -76,7 +76,7 @@ fn of_cut_name<'a>(cluster: &'a Cluster, pod: &ObjectRef, stem: &'a str) -> Pare
 }
 
 /// Whether two pods evidently have the same parent, so that it need be found only once.
-pub fn are_siblings(one: &Pod, other: &Pod) -> bool {
+pub(super) fn are_siblings(one: &Pod, other: &Pod) -> bool {
     if let Some((own, its)) = one.owner.as_ref().zip(other.owner.as_ref()) {
         return own.value == its.value && own.value.kind != Kind::Node;
     }

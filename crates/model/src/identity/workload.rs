@@ -30,7 +30,7 @@ impl<'a> WorkloadId<'a> {
         let (kind, name) = match id.kind {
             Kind::Pod => by_pod_name(&id.name),
             Kind::ReplicaSet if without_hash != id.name => (Some(&Kind::Deployment), without_hash),
-            Kind::Job if let Some(cron_job) = without_run(&id.name) => (Some(&Kind::CronJob), cron_job),
+            Kind::Job if let Some((cron_job, _)) = scheduled_run(&id.name) => (Some(&Kind::CronJob), cron_job),
             Kind::Endpoints => (Some(&Kind::Service), id.name.as_str()),
             Kind::EndpointSlice => (Some(&Kind::Service), without_generated(&id.name, true)),
             _ => (Some(&id.kind), id.name.as_str()),
@@ -132,13 +132,13 @@ impl<'a> WorkloadId<'a> {
 fn by_pod_name(name: &str) -> (Option<&'static Kind>, &str) {
     let stem = without_generated(name, true);
     if let Some((owner, _)) = split_last_part(name).filter(|_| has_random_end(name)) {
-        return match without_run(owner) {
-            Some(cron_job) => (Some(&Kind::CronJob), cron_job),
+        return match scheduled_run(owner) {
+            Some((cron_job, _)) => (Some(&Kind::CronJob), cron_job),
             None if stem != owner => (Some(&Kind::Deployment), stem),
             None => (None, stem),
         };
     }
-    if stem == name || without_run(name).is_some() {
+    if stem == name || scheduled_run(name).is_some() {
         return (Some(&Kind::Pod), name);
     }
     // Kubernetes cuts a long name before it adds the random characters, so only a part of the hash is left.
@@ -146,11 +146,12 @@ fn by_pod_name(name: &str) -> (Option<&'static Kind>, &str) {
     (has_cut_hash.then_some(&Kind::Deployment), stem)
 }
 
-/// `backup` for `backup-29923320`. The hash of a ReplicaSet can be all digits too, but has none below 4.
-fn without_run(job: &str) -> Option<&str> {
-    let (task, number) = split_last_part(job)?;
-    let is_run = number.len() >= MIN_RUN_DIGITS && number.starts_with(['1', '2', '3']) && number.bytes().all(|byte| byte.is_ascii_digit());
-    is_run.then_some(task)
+/// The `CronJob` that a Job's name suggests, and the number of the run: (`backup`, 29923320) for `backup-29923320`. The controller uses the
+/// scheduled minute since 1970, and other schedulers a date or a time. The hash of a ReplicaSet can be all digits too, but has none below 4.
+pub fn scheduled_run(job: &str) -> Option<(&str, u64)> {
+    let (task, number) =
+        split_last_part(job).filter(|(_, number)| number.len() >= MIN_RUN_DIGITS && number.starts_with(['1', '2', '3']))?;
+    Some((task, number.parse().ok()?))
 }
 
 fn adds_only_random_end(kind: &Kind) -> bool {

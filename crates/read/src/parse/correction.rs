@@ -26,5 +26,5 @@ pub struct Correction {
     /// First line of the block, 1-based.
     pub line: u32,
     /// The corrected values.
-    pub told: CorrectedFields,
+    pub fields: CorrectedFields,
 }

@@ -29,7 +29,7 @@ pub struct Context {
     /// The file's name with its path.
     pub path: Rc<str>,
     /// The user's correction of this block.
-    pub told: Option<Rc<CorrectedFields>>,
+    pub correction: Option<Rc<CorrectedFields>>,
     /// The command as it was typed; default if none is visible.
     pub typed: Rc<Typed>,
 }
@@ -58,12 +58,12 @@ impl Context {
     /// The resource, from the user's correction or the command.
     pub fn resource(&self) -> Option<&str> {
         let of_verb = (self.asked.verb == "events").then_some("events");
-        self.told.as_ref().and_then(|it| it.resource.as_deref()).or(of_verb).or_else(|| self.asked.resource())
+        self.correction.as_ref().and_then(|it| it.resource.as_deref()).or(of_verb).or_else(|| self.asked.resource())
     }
 
     /// The namespace, from the same places.
     pub fn namespace(&self) -> Option<&str> {
-        self.told.as_ref().and_then(|it| it.namespace.as_deref()).or(self.asked.namespace.as_deref())
+        self.correction.as_ref().and_then(|it| it.namespace.as_deref()).or(self.asked.namespace.as_deref())
     }
 }
 
@@ -126,7 +126,7 @@ pub struct Part {
     /// The id of the format, as in the JSON report.
     pub format: &'static str,
     /// How certain this is.
-    pub sure: MatchCertainty,
+    pub certainty: MatchCertainty,
     /// Resource, where it is about one.
     pub resource: Option<String>,
     /// Namespace; `*` = all.
@@ -142,7 +142,7 @@ pub struct Part {
 impl Part {
     /// A part without resource, namespace and issues.
     pub(crate) fn new(format: &'static str, rows: u32, taken_for: Phrase) -> Self {
-        Self { format, sure: MatchCertainty::Certain, resource: None, namespace: None, rows, taken_for, issues: Vec::new() }
+        Self { format, certainty: MatchCertainty::Certain, resource: None, namespace: None, rows, taken_for, issues: Vec::new() }
     }
 }
 

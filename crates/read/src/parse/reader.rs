@@ -240,7 +240,7 @@ impl Reader<'_> {
             self.end_left_over();
             self.set_command(None);
         }
-        self.context.told = self.correction_at(look.span(0));
+        self.context.correction = self.correction_at(look.span(0));
         let leads =
             || (self.context.asked.foreign.is_none() && is_log_preamble(look, &self.context)).then_some(&(&log::FORMAT as &dyn Format));
         let alone = || Some(&(&sentence::FORMAT as &dyn Format)).filter(|format| format.matches(look, &self.context));
@@ -322,7 +322,7 @@ impl Reader<'_> {
             self.sink.begin(span, &self.context);
             sentence::emit_sentence(&typed, span, self.sink);
             let taken_for = phrase!("kubectl output without line breaks", "丢失换行的 kubectl 输出");
-            self.done((span.line, span.last), Part { sure: MatchCertainty::Guessed, ..Part::new("log", 1, taken_for) });
+            self.done((span.line, span.last), Part { certainty: MatchCertainty::Guessed, ..Part::new("log", 1, taken_for) });
         }
         used
     }
@@ -348,7 +348,7 @@ impl Reader<'_> {
 
     fn correction_at(&self, at: Span) -> Option<Rc<crate::parse::correction::CorrectedFields>> {
         let found = self.corrections.iter().find(|it| it.line == at.line && *it.source == *self.context.path);
-        found.map(|it| Rc::new(it.told.clone()))
+        found.map(|it| Rc::new(it.fields.clone()))
     }
 
     /// Reports the first line ahead as not recognised.

@@ -122,5 +122,5 @@ pub fn not_recognised() -> Phrase {
 
 /// A part without records.
 pub(crate) fn empty_part(taken_for: Phrase, issues: Vec<Issue>) -> Part {
-    Part { sure: MatchCertainty::Guessed, issues, ..Part::new("unknown", 0, taken_for) }
+    Part { certainty: MatchCertainty::Guessed, issues, ..Part::new("unknown", 0, taken_for) }
 }

@@ -46,8 +46,8 @@ impl Kept {
             let fields = cluster.others.values().map(|object| &object.fields).chain(cluster.nodes.values().map(|node| &node.fields));
             let quoted_writes = fields.flat_map(writes).filter(|write| quoted.contains(&place(write.manager.span)));
             cited.extend(quoted_writes.map(|write| place(write.list_line())));
-            cited.extend(cluster.provenance.cautions.migrations.values().map(|line| place(*line)));
-            cited.extend(cluster.provenance.unjudged_answers().map(place));
+            cited.extend(cluster.observations.cautions.migrations.values().map(|line| place(*line)));
+            cited.extend(cluster.unjudged_answers().map(place));
             cited.extend(diagnosis.unexplained.iter().map(|it| place(it.evidence.span)));
         }
         for cluster in report.states() {
@@ -55,8 +55,8 @@ impl Kept {
             log_lines.extend(calls.map(|it| (place(it.field.span), 0)));
             log_lines.extend(counted_lines(cluster).into_iter().chain(recoveries(cluster)).map(|line| (place(line), 0)));
             // The time of a repair is the newest time in the text.
-            log_lines.extend(cluster.now.iter().filter(|_| !report.cluster.provenance.earlier.is_empty()).map(|now| (place(now.span), 0)));
-            let replaced = cluster.provenance.series.iter().filter_map(|series| series.replaced_lines);
+            log_lines.extend(cluster.now.iter().filter(|_| !report.cluster.history.earlier.is_empty()).map(|now| (place(now.span), 0)));
+            let replaced = cluster.observations.series.iter().filter_map(|series| series.replaced_lines);
             log_lines.extend(replaced.flatten().map(|line| (place(line), 0)));
             for fact in &cluster.logs {
                 let is_ready = fact
@@ -64,7 +64,7 @@ impl Kept {
                     .as_deref()
                     .and_then(|name| cluster.pod_named(fact.namespace.as_deref(), name))
                     .is_some_and(|pod| pod.is_well() == Some(true));
-                let lines = cluster.provenance.series(fact.span).map(unusual_progress).filter(|lines| is_ready && *lines > 0);
+                let lines = cluster.observations.series(fact.span).map(unusual_progress).filter(|lines| is_ready && *lines > 0);
                 progress.extend(lines.map(|lines| (place(fact.last_span), lines)));
                 log_lines.push((place(fact.span), if fact.last_span == fact.span { fact.count.saturating_sub(1) } else { 0 }));
                 // The first and last line are enough; the others are the same.
@@ -74,7 +74,7 @@ impl Kept {
             }
         }
         Self {
-            has_predecessors: report.states().any(|state| !state.provenance.events_of_predecessors.is_empty()),
+            has_predecessors: report.states().any(|state| !state.history.events_of_predecessors.is_empty()),
             cited: cited.into_iter().collect(),
             log_lines: log_lines.into_iter().collect(),
             progress: progress.into_iter().collect(),
@@ -122,26 +122,26 @@ pub(crate) fn counted_lines(cluster: &Cluster) -> Vec<Span> {
     for outage in outages_without(cluster, &noise) {
         requests.extend(outage.working_replicas(cluster).into_values().chain(outage.by_pod.into_values()).flatten());
     }
-    for flow in cluster.provenance.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.slowdown().is_some()) {
+    for flow in cluster.observations.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.slowdown().is_some()) {
         requests.extend(flow.quick.iter().copied().chain(flow.slow_end()));
     }
     // The successes that have ended an earlier outage.
-    if let Some(first) = cluster.provenance.earlier.first() {
-        let flows = cluster.states().flat_map(|state| &state.provenance.traffic).flat_map(|log| log.flows.values());
+    if let Some(first) = cluster.history.earlier.first() {
+        let flows = cluster.states().flat_map(|state| &state.observations.traffic).flat_map(|log| log.flows.values());
         let failing: BTreeSet<_> = flows
             .filter(|flow| flow.requests.iter().any(|it| it.has_failed() || it.is_slow()))
             .filter_map(|flow| flow.route.as_ref())
             .collect();
-        let newer = cluster.provenance.traffic.iter().filter(|log| first.precedes(log.first_line)).flat_map(|log| log.flows.values());
+        let newer = cluster.observations.traffic.iter().filter(|log| first.precedes(log.first_line)).flat_map(|log| log.flows.values());
         requests.extend(newer.filter(|flow| flow.route.iter().any(|route| failing.contains(route))).flat_map(|flow| &flow.requests));
     }
-    let stalls = cluster.provenance.stalls.iter().flat_map(|stall| stall.finished.iter().chain(&stall.unfinished));
+    let stalls = cluster.observations.stalls.iter().flat_map(|stall| stall.finished.iter().chain(&stall.unfinished));
     requests.iter().flat_map(lines_of).chain(stalls.copied()).collect()
 }
 
 /// The requests that failed and then worked again. They show that the errors behind them are over.
 fn recoveries(cluster: &Cluster) -> impl Iterator<Item = Span> {
-    let flows = cluster.provenance.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.route.is_some());
+    let flows = cluster.observations.traffic.iter().flat_map(|traffic| traffic.flows.values()).filter(|flow| flow.route.is_some());
     flows.filter_map(Flow::past_outage).flatten().flat_map(|request| lines_of(&request))
 }
 

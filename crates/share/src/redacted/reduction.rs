@@ -107,13 +107,13 @@ impl Reduction {
 
     /// Whether it may change the text that a cluster holds.
     pub(super) fn affects(&self, cluster: &Cluster) -> bool {
-        let openings = cluster.provenance.series.iter().flat_map(|series| &series.opening).chain(&cluster.provenance.recovered);
-        let openings = openings.chain(cluster.provenance.alerts.iter().flat_map(|alert| &alert.description));
+        let openings = cluster.observations.series.iter().flat_map(|series| &series.opening).chain(&cluster.observations.recovered);
+        let openings = openings.chain(cluster.observations.alerts.iter().flat_map(|alert| &alert.description));
         let mut messages =
             cluster.logs.iter().map(|fact| (fact.last_span, &fact.message)).chain(openings.map(|seen| (seen.span, &seen.value)));
         !self.words.is_empty()
             || !self.changed.is_empty()
-            || !cluster.provenance.traffic.is_empty()
+            || !cluster.observations.traffic.is_empty()
             || messages.any(|(line, text)| self.message(self.place(line), text) != *text)
     }
 
@@ -227,14 +227,14 @@ impl Reduction {
     }
 
     fn learn_responses(&mut self, cluster: &Cluster) {
-        for line in cluster.provenance.unjudged_answers() {
+        for line in cluster.unjudged_answers() {
             let place = self.place(line);
             self.responses.extend(self.free_blocks.range(..=place).next_back().filter(|_| is_in(&self.free_blocks, place)));
         }
     }
 
     fn learn_public(&mut self, cluster: &Cluster) {
-        for name in cluster.names().chain(cluster.provenance.alerts.iter().map(|alert| alert.name.value.as_str())) {
+        for name in cluster.names().chain(cluster.observations.alerts.iter().map(|alert| alert.name.value.as_str())) {
             self.public.extend(private_values(name).into_iter().map(|range| part(name, range).to_owned()));
         }
         if !self.free_blocks.is_empty() {
@@ -312,7 +312,7 @@ impl Reduction {
 fn faulty_routes(cluster: &Cluster) -> impl Iterator<Item = String> {
     let is_faulty =
         |flow: &&Flow| flow.requests.iter().filter(|request| request.has_failed()).count() >= MIN_ERRORS || flow.slowdown().is_some();
-    let flows = cluster.states().flat_map(|state| &state.provenance.traffic).flat_map(|log| log.flows.values());
+    let flows = cluster.states().flat_map(|state| &state.observations.traffic).flat_map(|log| log.flows.values());
     flows.filter(is_faulty).filter_map(|flow| flow.route.as_deref().map(str::to_owned))
 }
 

@@ -167,8 +167,7 @@ impl<'a> Objects<'a> {
         let needed = self.needed_by(&callers);
         let events: BTreeMap<usize, bool> =
             cluster.events.iter().filter_map(|event| Some((outline.line_of(event.span)?, event.kind == "Warning"))).collect();
-        let outdated: BTreeSet<usize> =
-            cluster.provenance.events_of_predecessors.iter().filter_map(|line| outline.line_of(*line)).collect();
+        let outdated: BTreeSet<usize> = cluster.history.events_of_predecessors.iter().filter_map(|line| outline.line_of(*line)).collect();
         let quoted_lists = self.quoted_lists(selection);
         let mut drawn = BTreeSet::new();
         let mut steps = Steps::new();

@@ -13,7 +13,7 @@ use crate::ui::state::{AppState, update};
 /// The page after it has opened an address. The steps arrive later, as they do from the worker.
 fn opened(options: &str, steps: &[Step]) -> AppState {
     let mut state = update(&AppState::default(), Msg::Routed(Route::parse(&format!("#v=lesson{options}"))));
-    state.told.steps = Some(steps.into());
+    state.answers.steps = Some(steps.into());
     update(&state, Msg::Told(0, Answers::default()))
 }
 

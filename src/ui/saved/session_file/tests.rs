@@ -16,7 +16,7 @@ use crate::ui::worker::protocol::AnalysisOptions;
 
 /// A session in which the stored fields differ from their defaults.
 fn busy_session() -> AppState {
-    let told = CorrectedFields {
+    let fields = CorrectedFields {
         resource: Some("pods".to_owned()),
         at: Some(Stamp(1_763_600_000)),
         cluster: Some("生产 1".to_owned()),
@@ -28,8 +28,8 @@ fn busy_session() -> AppState {
         theme: Theme::Dark,
         wish: AnalysisOptions {
             corrections: vec![
-                Correction { source: "a file (2).txt".to_owned(), line: 7, told },
-                Correction { source: "paste".to_owned(), line: 1, told: CorrectedFields { ignored: true, ..CorrectedFields::default() } },
+                Correction { source: "a file (2).txt".to_owned(), line: 7, fields },
+                Correction { source: "paste".to_owned(), line: 1, fields: CorrectedFields { ignored: true, ..CorrectedFields::default() } },
             ],
             dismissals: vec![set_aside(Some(ObjectRef::pod(Some("shop"), "web-1")), "known,\n票 4711 <b>"), set_aside(None, "")],
             cluster: 1,

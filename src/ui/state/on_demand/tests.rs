@@ -34,7 +34,7 @@ fn questions() -> Answers {
 }
 
 fn explained(state: &AppState) -> Option<&PartId> {
-    state.told.explanation.as_ref().map(|it| &it.part)
+    state.answers.explanation.as_ref().map(|it| &it.part)
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn the_lesson_is_asked_for_when_it_is_opened_and_once() {
     let back = state_after(&answered, [Msg::View(View::Architecture), Msg::View(View::Lesson), Msg::Select(Some(node()))]);
     assert_eq!(back.question(), Some((state.run_no, Queries { part: Some(node()), steps: true, ..Queries::default() })));
     let both = state_after(&back, [Msg::Told(state.run_no, explanation(node()))]);
-    assert!(both.told.questions.is_some() && both.told.explanation.is_some());
+    assert!(both.answers.questions.is_some() && both.answers.explanation.is_some());
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use porthole_model::graph::closest;
 use porthole_model::identity::whole_of;
-use porthole_model::provenance::Directory;
+use porthole_model::observations::Directory;
 use porthole_model::spec::Node;
 use porthole_model::statement::Carrier;
 
@@ -25,7 +25,7 @@ pub(super) fn missing_file(input: &Input<'_>, root: &Candidate) -> Option<Settle
         named.into_iter().flatten().find(|path| path.starts_with('/'))
     })?;
     let (directory, name) = path.rsplit_once('/')?;
-    let listings = || input.provenance.directories.iter().filter(|listing| listing.path == directory || listing.path == path);
+    let listings = || input.observations.directories.iter().filter(|listing| listing.path == directory || listing.path == path);
     let is_inside = |listing: &&Directory| listing.pod.as_ref().is_some_and(|id| whole_of(input, id) == whole_of(input, &pod.id));
     let spec = input.graph.spec(&pod.id).or_else(|| input.graph.workload_of(input, &pod.id));
     if let Some(listing) = listings().rfind(is_inside).filter(|listing| listing.path == directory) {

@@ -9,7 +9,7 @@ use crate::texts::advise_lookup_port as texts;
 pub(super) fn holder(input: &Input<'_>, root: &Candidate) -> Option<Settled> {
     let message = root.lead(input).filter(|_| root.has_tag(Tag::PortInUse))?;
     let ports: Vec<u16> = message.statement.text.split([' ', ':', ',', '"', ')']).filter_map(|word| word.parse().ok()).collect();
-    let (port, process) = input.provenance.port_holders.iter().rfind(|(port, _)| ports.contains(port))?;
+    let (port, process) = input.observations.port_holders.iter().rfind(|(port, _)| ports.contains(port))?;
     let host = match root.subject.kind {
         Kind::Pod => input.pods.get(&root.subject).and_then(|pod| Some(pod.node.as_ref()?.value.as_str())),
         _ => message.origin.and_then(|origin| origin.host.as_deref()),

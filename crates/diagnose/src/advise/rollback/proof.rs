@@ -80,7 +80,7 @@ pub(super) fn migration(cluster: &Cluster, deployment: &Spec, current: &Other) -
     let job_pods: Vec<&Pod> =
         cluster.pods_in(namespace).filter(is_of_job).filter(|pod| is_recent(pod.age_secs.as_ref().map(|age| age.value))).collect();
     let jobs: Vec<&Other> = cluster.others_starting(&Kind::Job, namespace, "").filter(|job| is_recent(cluster.age_of(job))).collect();
-    let has_logged = |name: &str| cluster.provenance.cautions.migrations.contains_key(name);
+    let has_logged = |name: &str| cluster.observations.cautions.migrations.contains_key(name);
     if has_logged("")
         || has_logged(deployment.name())
         || jobs.iter().any(|job| has_logged(&job.id.name) || mentions_migration(&job.id.name))

@@ -62,7 +62,7 @@ impl<'a> Services<'a> {
 
 fn duty_in(input: &Input<'_>, fault: &Fault<'_>) -> Option<Duty> {
     let is_quoted = |line: Span| fault.evidence.iter().any(|evidence| evidence.span == line);
-    let unit = input.provenance.units.iter().find(|unit| unit.lines().any(is_quoted)).map(|unit| unit.name.as_str());
+    let unit = input.observations.units.iter().find(|unit| unit.lines().any(is_quoted)).map(|unit| unit.name.as_str());
     duty(unit.or_else(|| input.log_history().find(|fact| is_quoted(fact.last_span))?.program.as_deref())?)
 }
 

@@ -18,7 +18,7 @@ pub(crate) fn successes_beside(input: &Input<'_>, error: &Message<'_>) -> Option
     let logs: Vec<&Traffic> = near.map(|(_, log)| log).collect();
     let own = logs.iter().flat_map(|log| log.backends()).map(Flow::successes).sum();
     // A shared text keeps only the requests that are quoted.
-    let successes = input.provenance.remarks.sender_requests.map_or(own, |count| count.total.saturating_sub(count.server_errors));
+    let successes = input.observations.remarks.sender_requests.map_or(own, |count| count.total.saturating_sub(count.server_errors));
     if (successes as u64) < error.statement.count.saturating_mul(SUCCESSES_PER_ERROR) {
         return None;
     }

@@ -20,7 +20,7 @@ const MIN_COLLECTED_LISTS: usize = 12;
 /// Why the rest of the text refutes a message, if it does.
 pub(super) fn refutation(cluster: &Cluster, record: Record<'_>, chain: Option<&Chain>) -> Option<Resolution> {
     match record {
-        Record::Event(event) if cluster.provenance.is_of_predecessor(event.span) => Some(Resolution::Superseded),
+        Record::Event(event) if cluster.history.is_of_predecessor(event.span) => Some(Resolution::Superseded),
         // A probe is about one pod and its address, whatever the state of its successor.
         Record::Event(Event { reason, object: Some(pod), .. }) if reason == "Unhealthy" && cluster.health(pod) == Health::Gone => {
             Some(Resolution::Gone)

@@ -7,7 +7,7 @@ use porthole_base::time::{Clock, Stamp};
 use porthole_model::cluster::Cluster;
 use porthole_model::log_fact::LogFact;
 use porthole_model::object_ref::ObjectRef;
-use porthole_model::provenance::Series;
+use porthole_model::observations::Series;
 use porthole_model::traffic::{Flow, start_of_recovery};
 
 use crate::read::standing::requests::flows_of;
@@ -86,7 +86,7 @@ pub(super) fn of_error(cluster: &Cluster, fact: &LogFact, series: &Series) -> Co
 
 /// Whether the rest of its log, or the time, shows that an error has stopped.
 pub(crate) fn has_ended(cluster: &Cluster, fact: &LogFact) -> bool {
-    cluster.provenance.series(fact.span).is_some_and(|series| of_error(cluster, fact, series) == Course::Over)
+    cluster.observations.series(fact.span).is_some_and(|series| of_error(cluster, fact, series) == Course::Over)
 }
 
 /// Whether an error was last logged during an outage in its own log that is over.

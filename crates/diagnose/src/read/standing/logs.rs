@@ -2,18 +2,19 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
-use porthole_base::strings::{split_last_part, without_minute};
+use porthole_base::strings::split_last_part;
 use porthole_catalogue::complaint::tells_of_failure;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::entry::Harm;
 use porthole_catalogue::level::Level;
 use porthole_model::cluster::Cluster;
-use porthole_model::identity::WorkloadId;
+use porthole_model::identity::{WorkloadId, scheduled_run};
 use porthole_model::log_fact::{LogFact, LogText};
 use porthole_model::object_ref::ObjectRef;
+use porthole_model::observations::Series;
 use porthole_model::pod::Pod;
 use porthole_model::pod_in::{pod_in, reconciled_in};
-use porthole_model::provenance::{Origin, Series};
+use porthole_model::provenance::Origin;
 use porthole_model::query::pods::pod_reason;
 
 use crate::read::standing::course::{Course, Sequel, Silence, course, of_error};
@@ -43,7 +44,7 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: bool) -> S
         return Standing::Resolved(resolution);
     }
     let object = object_of_log(cluster, fact);
-    let series = cluster.provenance.series(fact.span).cloned().unwrap_or_default();
+    let series = cluster.observations.series(fact.span).cloned().unwrap_or_default();
     let state = object.as_ref().map_or(State::Unknown, |id| state_of(cluster, id));
     let state = if state == State::Gone && object.as_ref().is_some_and(|id| is_newer_than_list(cluster, id, fact)) {
         State::Unknown
@@ -155,7 +156,7 @@ fn was_outlived(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
     let log = cluster.log_around(fact.last_span);
     let is_below = |it: &&LogFact| it.last_span.start > fact.last_span.start && log.is_some_and(|log| log.contains_line(it.last_span));
     let mut below =
-        cluster.logs_in(fact.last_span.source).filter(is_below).filter_map(|it| cluster.provenance.series(it.span)?.silent_secs);
+        cluster.logs_in(fact.last_span.source).filter(is_below).filter_map(|it| cluster.observations.series(it.span)?.silent_secs);
     // An error that repeats is over only after a pause that is longer than all its repetitions, unless the program worked between them.
     let spread = fact.last_span.line.saturating_sub(fact.span.line);
     let is_sporadic = spread > MAX_TRACE_LINES && u64::from(spread) > series.repeats.saturating_mul(u64::from(TAIL_LINES));
@@ -181,7 +182,7 @@ pub(crate) fn object_of_log(cluster: &Cluster, fact: &LogFact) -> Option<ObjectR
     if let Some(reconciled) = reconciled_in(&fact.message) {
         return Some(reconciled);
     }
-    let from_journal = cluster.provenance.series(fact.span).is_some_and(|series| series.from_journal);
+    let from_journal = cluster.observations.series(fact.span).is_some_and(|series| series.from_journal);
     let names_node = fact.name.as_ref().is_some_and(|name| cluster.nodes.contains_key(name));
     if fact.namespace.is_none() && (from_journal || names_node || fact.is_of_node_service()) {
         let host = || Some(ObjectRef::node(cluster.provenance.origin(fact.span)?.host.as_deref()?));
@@ -204,7 +205,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     if RECOVERIES.iter().any(|&(success, failure)| fact.signature == failure && is_logged_later(success)) && !is_harmed() {
         return Some(Resolution::Succeeded);
     }
-    if cluster.provenance.units.iter().any(|unit| unit.has_outlived(fact, &cluster.provenance.timing)) {
+    if cluster.observations.units.iter().any(|unit| unit.has_outlived(fact, &cluster.provenance.timing)) {
         return Some(Resolution::Succeeded);
     }
     if follows_stop_signal(cluster, fact) {
@@ -227,7 +228,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
 /// Whether an error first appears among the last lines of a log, after the program was told to stop.
 fn follows_stop_signal(cluster: &Cluster, fact: &LogFact) -> bool {
     let is_before = |it: &LogFact| it.last_span.source == fact.span.source && it.last_span.start < fact.span.start;
-    let ends_log = |it: &LogFact| cluster.provenance.series(it.span).is_some_and(|series| series.lines_after <= MAX_SHUTDOWN_LINES);
+    let ends_log = |it: &LogFact| cluster.observations.series(it.span).is_some_and(|series| series.lines_after <= MAX_SHUTDOWN_LINES);
     let is_same_run = |it: &LogFact| it.name == fact.name && fact.last_span.line <= it.last_span.line.saturating_add(MAX_SHUTDOWN_LINES);
     fact.level < Level::Fatal && cluster.logs_meaning("stop-signal").any(|it| is_before(it) && is_same_run(it) && ends_log(it))
 }
@@ -261,7 +262,7 @@ fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool 
 fn was_replaced<'a>(cluster: &'a Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
     // A pod's name begins with that of its Job, and the Jobs of a CronJob sort by the time of their schedule.
-    let run = |pod: &'a Pod| split_last_part(&pod.id.name).map(|(job, _)| job).filter(|job| without_minute(job).is_some());
+    let run = |pod: &'a Pod| split_last_part(&pod.id.name).map(|(job, _)| job).filter(|job| scheduled_run(job).is_some());
     let works = |other: &Pod| other.is_well() == Some(true) && (other.has_finished() || !pod.is_run());
     WorkloadId::of_replica(pod).replicas(cluster).any(|other| works(other) && run(other) >= run(pod))
 }

@@ -40,7 +40,7 @@ impl<'a> Noise<'a> {
     pub fn short_failure(&self, cluster: &'a Cluster) -> Option<(&'a ObjectRef, &'a Flow)> {
         // After a fault, the test of the repair judges the logs.
         let chosen =
-            serving(cluster).filter(|(_, log)| cluster.provenance.earlier.is_empty() && !cluster.provenance.is_collected(log.first_line));
+            serving(cluster).filter(|(_, log)| cluster.history.earlier.is_empty() && !cluster.provenance.is_collected(log.first_line));
         for (pod, log) in chosen {
             for route in log.flows.values().filter(|flow| flow.route.is_some() && !flow.has_succeeded()) {
                 let errors = route.requests.iter().filter(|request| request.status >= 500 && !self.lines.contains(&request.line));

@@ -14,7 +14,7 @@ use porthole_model::health::Health;
 use porthole_model::identity::whole_of;
 use porthole_model::log_fact::LogFact;
 use porthole_model::object_ref::ObjectRef;
-use porthole_model::provenance::Series;
+use porthole_model::observations::Series;
 use porthole_model::rollout::Rollouts;
 use porthole_model::traffic::{Answered, TREND, failures};
 
@@ -65,7 +65,7 @@ pub(in crate::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>], rollouts
         |fact: &LogFact, workload: &ObjectRef| shared.get(&(workload.clone(), fact.signature.as_str())).copied().unwrap_or_default();
     for message in messages.iter_mut().filter(|message| may_be_open(message)) {
         let (Record::Log(fact), Some(object)) = (message.record, &message.statement.object) else { continue };
-        let Some(series) = cluster.provenance.series(fact.span) else { continue };
+        let Some(series) = cluster.observations.series(fact.span) else { continue };
         let (workload, course) = (whole_of(cluster, object), of_error(cluster, fact, series));
         let outage = unserved.get(&workload);
         if course == Course::Continues && is_open_alarm(cluster, fact) {
@@ -119,7 +119,8 @@ pub(in crate::read) fn weigh(cluster: &Cluster, outages: &[Outage<'_>], rollouts
         let mut services = message.statement.object.iter().flat_map(|id| cluster.graph.services_behind(cluster, id));
         let is_error = message.statement.level >= Level::Error || is_known_failure(message);
         let is_harmless = message.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::None | Harm::Info));
-        let is_doubtful = cluster.provenance.series(fact.span).is_some_and(|series| fills_end(fact, series)) && may_be_error(&fact.message);
+        let is_doubtful =
+            cluster.observations.series(fact.span).is_some_and(|series| fills_end(fact, series)) && may_be_error(&fact.message);
         message.continues = (is_error || is_doubtful) && !is_harmless && message.is_of_application(cluster);
         if is_error && (unserved.contains_key(&workload) || services.any(|service| failing.contains(service))) {
             message.harm.get_or_insert(Sign::FailedCallers);
@@ -144,7 +145,7 @@ fn shared_by_replicas<'a>(cluster: &Cluster, messages: &[Message<'a>]) -> BTreeM
     let mut all: BTreeMap<(ObjectRef, &str), Vec<&LogFact>> = BTreeMap::new();
     for message in messages.iter().filter(|message| may_be_open(message) && is_known_failure(message)) {
         let (Record::Log(fact), Some(pod)) = (message.record, &message.statement.object) else { continue };
-        if cluster.provenance.series(fact.span).is_some_and(|series| of_error(cluster, fact, series) == Course::Continues) {
+        if cluster.observations.series(fact.span).is_some_and(|series| of_error(cluster, fact, series) == Course::Continues) {
             all.entry((whole_of(cluster, pod), &fact.signature)).or_default().push(fact);
         }
     }
@@ -267,7 +268,7 @@ fn begins_outage(outage: &Outage<'_>, pod: &ObjectRef, error: &LogFact) -> bool 
 }
 
 fn sign_at_start(cluster: &Cluster, rollouts: &Rollouts<'_>, fact: &LogFact, workload: &ObjectRef) -> Option<Sign> {
-    if cluster.provenance.series(fact.span)?.replaced_lines.is_some() {
+    if cluster.observations.series(fact.span)?.replaced_lines.is_some() {
         return Some(Sign::ReplacedSuccesses);
     }
     let rollout = rollouts.of(workload).filter(|rollout| rollout.age_secs <= NEW_REVISION_SECS)?;

@@ -150,7 +150,7 @@ fn is_one_refused_client(cluster: &Cluster, outage: &Outage<'_>) -> bool {
 
 /// The logs with requests, of the pods whose state shows no fault.
 pub fn serving(cluster: &Cluster) -> impl Iterator<Item = (&ObjectRef, &Traffic)> {
-    let with_pods = cluster.provenance.traffic.iter().map(|traffic| {
+    let with_pods = cluster.observations.traffic.iter().map(|traffic| {
         (cluster.pod_named(traffic.pod.namespace.as_deref(), &traffic.pod.name).map_or(&traffic.pod, |pod| &pod.id), traffic)
     });
     with_pods.filter(|(pod, _)| matches!(cluster.health(pod), Health::Healthy | Health::Unknown))
@@ -285,7 +285,7 @@ pub(crate) fn destination<'a>(
 
 /// The routes and backends in the logs of a pod.
 pub(crate) fn flows_of<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> impl Iterator<Item = &'a Flow> {
-    let namesakes = equal_range(&cluster.provenance.traffic, |traffic| traffic.pod.name.cmp(&pod.name));
+    let namesakes = equal_range(&cluster.observations.traffic, |traffic| traffic.pod.name.cmp(&pod.name));
     namesakes.iter().filter(|traffic| traffic.pod.may_share_namespace(pod)).flat_map(|traffic| traffic.flows.values())
 }
 

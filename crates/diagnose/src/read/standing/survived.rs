@@ -8,7 +8,7 @@ use porthole_catalogue::entry::Harm;
 use porthole_catalogue::level::Level;
 use porthole_catalogue::schema::{Role, Tag};
 use porthole_model::cluster::Cluster;
-use porthole_model::provenance::Series;
+use porthole_model::observations::Series;
 
 use crate::read::standing::{MIN_REPEATS, Resolution, Standing};
 use crate::read::{Message, Record};
@@ -71,7 +71,7 @@ fn is_of_shell(message: &Message<'_>) -> bool {
 /// The log that a message is in, and its course there.
 fn place_of<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Option<(Span, &'a Series)> {
     let Record::Log(fact) = message.record else { return None };
-    Some((cluster.log_around(fact.last_span)?.span, cluster.provenance.series(fact.span)?))
+    Some((cluster.log_around(fact.last_span)?.span, cluster.observations.series(fact.span)?))
 }
 
 fn states_exit(message: &Message<'_>) -> bool {

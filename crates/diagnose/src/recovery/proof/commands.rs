@@ -76,20 +76,19 @@ fn waits(command: &CommandLine) -> bool {
 }
 
 fn runs_by_command(cluster: &Cluster) -> BTreeMap<Option<String>, Vec<Run<'_>>> {
-    let provenance = &cluster.provenance;
     let mut errors = Vec::new();
     errors.extend(cluster.messages.iter().filter(|message| !message.text.starts_with("Warning")).map(|message| message.span));
     errors.extend(cluster.logs.iter().filter(|fact| is_complaint(fact)).map(|fact| fact.last_span));
     errors.extend(cluster.checks.iter().filter(|check| !check.passed).map(|check| check.span));
-    let start_of = |line: Span| Some(provenance.origin(line)?.start);
+    let start_of = |line: Span| Some(cluster.provenance.origin(line)?.start);
     let failed: BTreeSet<Span> = errors.into_iter().filter_map(start_of).collect();
-    let unjudged = provenance.unjudged.iter().filter_map(|output| start_of(*output.lines.first()?));
+    let unjudged = cluster.observations.unjudged.iter().filter_map(|output| start_of(*output.lines.first()?));
     let unjudged: BTreeSet<Span> = unjudged.collect();
     let listing: BTreeSet<Span> = cluster.scope.listings.iter().filter_map(|list| start_of(list.span)).collect();
     let last_lines = [ROLLOUT_DONE, DRAIN_DONE, WAIT_DONE].into_iter().flat_map(|signature| cluster.logs_meaning(signature));
     let finished: BTreeSet<Span> = last_lines.filter_map(|line| start_of(line.last_span)).collect();
     let mut runs: BTreeMap<_, Vec<Run<'_>>> = BTreeMap::new();
-    for origin in &provenance.origins {
+    for origin in &cluster.provenance.origins {
         let command = &origin.typed;
         let has_failed = failed.contains(&origin.start) || (waits(command) && !finished.contains(&origin.start));
         let run = Run { origin, has_failed, is_unjudged: unjudged.contains(&origin.start) };

@@ -9,7 +9,8 @@ use porthole_catalogue::entries::entry;
 use porthole_catalogue::entry::Harm;
 use porthole_model::identity::WorkloadId;
 use porthole_model::log_fact::{LogFact, LogText};
-use porthole_model::provenance::{Activity, Origin, Series};
+use porthole_model::observations::{Activity, Series};
+use porthole_model::provenance::Origin;
 use porthole_model::traffic::{Answered, Flow, MIN_SUCCESSES, TREND, has_recovered};
 
 use crate::prelude::*;
@@ -106,7 +107,7 @@ impl<'a> NewerOutputs<'a> {
         }
         let error =
             facts_in(self.then, earlier).min_by_key(|fact| fact.span.line.abs_diff(line.line).min(fact.last_span.line.abs_diff(line.line)));
-        let series = error.and_then(|fact| self.then.provenance.series(fact.span)).cloned().unwrap_or_default();
+        let series = error.and_then(|fact| self.then.observations.series(fact.span)).cloned().unwrap_or_default();
         let is_same = |fact: &&LogFact| {
             error.is_some_and(|own| {
                 own.signature == fact.signature && (!own.signature.is_empty() || template_of(&own.message) == template_of(&fact.message))
@@ -122,11 +123,11 @@ impl<'a> NewerOutputs<'a> {
                 proof = None;
                 break;
             }
-            let Some(activity) = self.now.provenance.activity.get(&log.span) else { continue };
+            let Some(activity) = self.now.observations.activity.get(&log.span) else { continue };
             let last_error = facts_in(self.now, log).filter(is_same).max_by_key(|fact| fact.last_span);
             let follows_errors = |line: &Span| last_error.is_none_or(|fact| *line > fact.last_span);
             // A dump's log has no times. The newer log supplies them if it reaches back to the errors.
-            let dated = last_error.and_then(|fact| self.now.provenance.series(fact.span)).filter(|_| series.last.is_none());
+            let dated = last_error.and_then(|fact| self.now.observations.series(fact.span)).filter(|_| series.last.is_none());
             let timed = LoggedFault { series: dated.unwrap_or(&series), ..fault };
             let work = self.new_work(&fault, writer, log, activity).filter(follows_errors);
             proof = proof.or(work).or_else(|| self.long_silence(&timed, log, activity).filter(follows_errors));
@@ -160,7 +161,7 @@ impl<'a> NewerOutputs<'a> {
         if was_filtered || activity.period.as_ref().is_none_or(|(_, last)| is_before(Some(last.value), series.last)) {
             return work;
         }
-        let old_kinds = self.then.provenance.activity.get(&fault.log.span).map_or(&[][..], |old| &old.kinds);
+        let old_kinds = self.then.observations.activity.get(&fault.log.span).map_or(&[][..], |old| &old.kinds);
         // The lines with which a new container starts are no work.
         let is_same_run = writer == fault.pod && self.is_same_run(writer);
         for kind in activity.kinds.iter().filter(|kind| kind.is_routine || is_same_run) {
@@ -196,14 +197,14 @@ impl<'a> NewerOutputs<'a> {
     pub(in crate::recovery) fn has_work(&self, pod: &ObjectRef) -> bool {
         self.logs_of(pod).into_iter().any(|(writer, log)| {
             let mut last_requests = flows_of(self.now, writer).filter_map(|flow| flow.requests.back());
-            let kinds = self.now.provenance.activity.get(&log.span).map_or(&[][..], |activity| &activity.kinds);
+            let kinds = self.now.observations.activity.get(&log.span).map_or(&[][..], |activity| &activity.kinds);
             last_requests.any(|last| !last.has_failed() && log.contains_line(last.line)) || kinds.iter().any(|kind| kind.is_routine)
         })
     }
 
     /// Whether such a log has anything but probes and errors.
     pub(in crate::recovery) fn has_active_log(&self, pod: &ObjectRef) -> bool {
-        self.logs_of(pod).iter().any(|(_, log)| self.now.provenance.activity.get(&log.span).is_some_and(|activity| activity.lines > 0))
+        self.logs_of(pod).iter().any(|(_, log)| self.now.observations.activity.get(&log.span).is_some_and(|activity| activity.lines > 0))
     }
 
     fn vanished(&self, pod: &ObjectRef) -> Option<TestResult> {

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use porthole_base::span::Span;
-use porthole_base::strings::{is_generated, scheduled_run, split_last_part};
+use porthole_base::strings::{is_generated, split_last_part};
 use porthole_base::time::{Stamp, parse_age};
 use porthole_model::health::Health;
-use porthole_model::identity::WorkloadId;
+use porthole_model::identity::{WorkloadId, scheduled_run};
 use porthole_model::query::pods::pod_line;
 use porthole_model::workload::Outcome as JobOutcome;
 

@@ -13,6 +13,7 @@ use crate::prelude::*;
 use crate::texts::rules_istio_host_not_in_gateway_credential as texts;
 
 const FIELD: &str = "spec.servers.*.tls.credentialName";
+const DEFAULT_NAMESPACE: &str = "istio-system";
 /// Among more Secrets than this, none is an evident counterpart.
 const MAX_CANDIDATES: usize = 200;
 
@@ -52,59 +53,70 @@ pub(super) fn findings(cluster: &Cluster) -> Vec<Candidate> {
     distinct.filter_map(|(gateway, field)| finding(cluster, &pasted, gateway, field)).collect()
 }
 
+/// What is wrong with a credential, and the pasted Secret or Certificate that shows it.
+struct Fault<'a> {
+    draft: Draft,
+    secret: &'a Spec,
+    edit: Option<Edit>,
+}
+
 fn finding(cluster: &Cluster, pasted: &Pasted<'_>, gateway: &Spec, field: &Node) -> Option<Candidate> {
     let name = field.literal()?;
     let selector = Selector::new(gateway.root.at("spec.selector")?);
     let label = *selector.pairs.first()?;
     let labelled = pasted.by_label.get(&(label.key.as_str(), label.text())).into_iter().flatten().copied();
-    let pods: Vec<&Spec> = labelled.filter(|it| selector.matches_node(it.pod_labels())).collect();
-    let is_readable = |secret: &Spec| pods.is_empty() || pods.iter().any(|it| it.may_share_namespace(secret));
-    let (draft, other, edit) = if let Some(secrets) = pasted.secrets.get(name) {
-        // Without its pods, the default gateway is assumed to run where istioctl installs it.
-        let is_default = pods.is_empty() && label.key == "istio" && label.text() == Some("ingressgateway");
-        let home = if is_default { "istio-system" } else { pods.first()?.namespace()? };
-        let may_be_home = |secret: &Spec| {
-            may_be_same_namespace(secret.namespace(), Some(home))
-                || secret.namespace().is_some_and(|it| ["istio", "ingress", "gateway"].iter().any(|word| it.contains(word)))
-        };
-        if secrets.iter().any(|it| if is_default { may_be_home(it) } else { is_readable(it) }) {
-            return None;
-        }
-        let secret = *secrets.first()?;
-        (misplaced(gateway, name, secret.namespace()?, home, is_default), secret, None)
-    } else {
-        let is_unused = |own: &str, secret: &Spec| !pasted.used.contains(own) && cluster.graph.references_to(&secret.id).next().is_none();
-        let is_alike = |own: &str| is_similar(name, own) || own.contains('-') && name.rsplit_once('-').is_some_and(|it| it.0 == own);
-        let all = Some(&pasted.secrets).filter(|it| it.len() <= MAX_CANDIDATES)?;
-        let mut candidates = all.iter().filter_map(|(own, secrets)| Some((*own, *secrets.first()?)));
-        let (own, secret) = candidates.find(|&(own, secret)| is_alike(own) && is_readable(secret))?;
-        let is_evident = is_unused(own, secret);
-        (misnamed(gateway, name, own, is_evident), secret, Edit::set(gateway, field, own).filter(|_| is_evident))
+    let pods: Vec<&Spec> = labelled.filter(|pod| selector.matches_node(pod.pod_labels())).collect();
+    let is_default = pods.is_empty() && label.key == "istio" && label.text() == Some("ingressgateway");
+    let Fault { draft, secret, edit } = match pasted.secrets.get(name) {
+        Some(secrets) => misplaced(gateway, name, secrets, &pods, is_default)?,
+        None => misnamed(cluster, pasted, gateway, field, &pods)?,
     };
     Some(
         draft
             .likely()
             .about(&gateway.id)
-            .also(vec![other.id.clone()])
+            .also(vec![secret.id.clone()])
             .why(say!(why))
             .run(command!("kubectl get secrets -A").suggest(say!(shows)))
             .run(show(gateway, say!(gateway_selector_credentialname)))
-            .proof(Proof::new(field.span, say!(note_secret_gateway)).and(other.span, say!(note_pasted_certificate)).with_edit(edit)),
+            .proof(Proof::new(field.span, say!(note_secret_gateway)).and(secret.span, say!(note_pasted_certificate)).with_edit(edit)),
     )
 }
 
-fn misplaced(gateway: &Spec, name: &str, namespace: &str, home: &str, is_assumed: bool) -> Draft {
-    let title = say!(
-        title_gateway_needs,
-        gateway = gateway.name(),
-        name = truncate(name, 80),
-        home = if is_assumed { say!(usually, home) } else { Wording::value(home) },
-        namespace
-    );
-    Candidate::warning(title).fix(say!(fix_create_secret))
+/// The Secret has the right name, but another namespace. Without its pods, the default gateway is assumed to run where istioctl installs it.
+fn misplaced<'a>(gateway: &Spec, name: &str, secrets: &[&'a Spec], pods: &[&Spec], is_default: bool) -> Option<Fault<'a>> {
+    if secrets.iter().any(|secret| if is_default { may_be_beside_default_gateway(secret) } else { is_readable(secret, pods) }) {
+        return None;
+    }
+    let secret = *secrets.first()?;
+    let home = if is_default { say!(usually, home = DEFAULT_NAMESPACE) } else { Wording::value(pods.first()?.namespace()?) };
+    let title = say!(title_gateway_needs, gateway = gateway.name(), name = truncate(name, 80), home, namespace = secret.namespace()?);
+    Some(Fault { draft: Candidate::warning(title).fix(say!(fix_create_secret)), secret, edit: None })
 }
 
-fn misnamed(gateway: &Spec, name: &str, pasted: &str, is_evident: bool) -> Draft {
-    let title = say!(title_gateway_credentialname, gateway = gateway.name(), name = truncate(name, 80), pasted = truncate(pasted, 80));
-    Candidate::with_severity(if is_evident { Severity::Warning } else { Severity::Info }, title).fix(say!(fix_correct_credentialname))
+/// A Secret with a similar name is evidently meant if nothing else uses it.
+fn misnamed<'a>(cluster: &Cluster, pasted: &Pasted<'a>, gateway: &Spec, field: &Node, pods: &[&Spec]) -> Option<Fault<'a>> {
+    let name = field.literal().filter(|_| pasted.secrets.len() <= MAX_CANDIDATES)?;
+    for (&meant, secrets) in &pasted.secrets {
+        let secret = *secrets.first()?;
+        let lacks_suffix = meant.contains('-') && name.rsplit_once('-').is_some_and(|(start, _)| start == meant);
+        if !(is_similar(name, meant) || lacks_suffix) || !is_readable(secret, pods) {
+            continue;
+        }
+        let is_evident = !pasted.used.contains(meant) && cluster.graph.references_to(&secret.id).next().is_none();
+        let title = say!(title_gateway_credentialname, gateway = gateway.name(), name = truncate(name, 80), pasted = truncate(meant, 80));
+        let severity = if is_evident { Severity::Warning } else { Severity::Info };
+        let draft = Candidate::with_severity(severity, title).fix(say!(fix_correct_credentialname));
+        return Some(Fault { draft, secret, edit: Edit::set(gateway, field, meant).filter(|_| is_evident) });
+    }
+    None
+}
+
+fn is_readable(secret: &Spec, pods: &[&Spec]) -> bool {
+    pods.is_empty() || pods.iter().any(|pod| pod.may_share_namespace(secret))
+}
+
+fn may_be_beside_default_gateway(secret: &Spec) -> bool {
+    may_be_same_namespace(secret.namespace(), Some(DEFAULT_NAMESPACE))
+        || secret.namespace().is_some_and(|namespace| ["istio", "ingress", "gateway"].iter().any(|word| namespace.contains(word)))
 }

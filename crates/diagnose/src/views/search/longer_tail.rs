@@ -17,7 +17,7 @@ pub(super) fn longer_tail(cluster: &Cluster, log: &LogText) -> Option<Suggestion
     let name = log.name.as_deref().filter(|_| lines >= tail && tail < LONG_TAIL_LINES)?;
     let errors = cluster.logs_named(name).filter(|fact| fact.is_error() && log.contains_line(fact.last_span));
     let count: u64 = errors.map(|fact| fact.count).sum();
-    let work = cluster.provenance.activity.get(&log.span).map_or(0, |activity| activity.lines);
+    let work = cluster.observations.activity.get(&log.span).map_or(0, |activity| activity.lines);
     if count == 0 || count.saturating_mul(MIN_TRACE_LINES) > u64::from(lines) || work > lines / 2 {
         return None;
     }

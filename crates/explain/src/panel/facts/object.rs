@@ -4,12 +4,10 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::{phrase, text};
 use porthole_model::cluster::{Cluster, Other};
-use porthole_model::identity::{UNKNOWN_KIND, WorkloadId, runs_pods, without_ids};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::pod_status;
 use porthole_model::query::replicas::{pods_behind, shown_selector};
-use porthole_model::query::workload::{replica_set, workload_name};
 use porthole_model::spec::{Node, Selector, ServicePort, Spec};
 
 use crate::inspection::{FactSection, Tone, Value};
@@ -53,31 +51,6 @@ pub(crate) fn add(draft: &mut Draft<'_>, id: &ObjectRef, pods: &[&Pod]) {
     } else if let Some(pod) = pods.iter().find(|it| !it.has_finished()) {
         relations::offer_reach(draft, &pod.id);
     }
-}
-
-/// The pods that a controller owns.
-pub(crate) fn owned_pods<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<&'a Pod> {
-    let owns = |pod: &Pod| {
-        let owner = pod.owner.as_ref().map(|it| &it.value);
-        let by_name = match id.kind {
-            Kind::Deployment => replica_set(pod).is_some() && workload_name(pod) == id.name,
-            Kind::ReplicaSet => replica_set(pod) == Some(id.name.as_str()),
-            Kind::DaemonSet | Kind::Job => owner.is_none() && WorkloadId::of(id).has_pod(pod),
-            Kind::StatefulSet => pod.id.name.rsplit_once('-').is_some_and(|(set, number)| set == id.name && number.parse::<u32>().is_ok()),
-            _ => false,
-        };
-        by_name
-            || owner.is_some_and(|it| it.kind == id.kind && it.name == id.name)
-            || cluster.graph.workload_of(cluster, &pod.id).is_some_and(|it| it.id == *id)
-    };
-    // Only the names of its pods may show a workload.
-    let is_unlisted = !cluster.others.contains_key(id) && (id.kind.name() == UNKNOWN_KIND || id.kind != Kind::Pod && runs_pods(&id.kind));
-    let is_named_after = |pod: &Pod| {
-        let name = WorkloadId::around(pod).name();
-        is_unlisted && (name == id.name || id.name.contains('*') && without_ids(name).is_some_and(|pattern| pattern == id.name))
-    };
-    let start = id.name.split('*').next().unwrap_or_default();
-    cluster.pods_in(id.namespace.as_deref()).filter(|pod| pod.id.name.starts_with(start) && (owns(pod) || is_named_after(pod))).collect()
 }
 
 /// `None` if no pod shows its readiness.

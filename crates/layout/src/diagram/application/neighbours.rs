@@ -5,6 +5,7 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_explain::incident::dependencies::missing;
 use porthole_model::graph::Relation;
+use porthole_model::identity::groups::workloads_in;
 use porthole_model::identity::whole_of;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -23,7 +24,6 @@ use crate::diagram::wires::Wire;
 use crate::health::Readiness;
 use crate::objects::{pod_image, template_image};
 use crate::scene::{Caption, Drawn, Health, Setting, Symbol};
-use crate::workloads::gather::gather_in;
 
 const MAX_REVISIONS: usize = 3;
 const MAX_CHANGES: usize = 2;
@@ -153,7 +153,7 @@ fn workload(subject: &Subject<'_>) -> Option<Panel> {
 
 /// The `ReplicaSets` of a rollout, each with its ready pods and its image.
 fn revisions(subject: &Subject<'_>) -> Vec<Setting> {
-    let drafts = gather_in(subject.report, subject.id.namespace.as_deref().unwrap_or_default());
+    let drafts = workloads_in(&subject.report.cluster, subject.id.namespace.as_deref().unwrap_or_default());
     let Some(draft) = subject.item.position.and_then(|at| drafts.values().nth(at)) else { return Vec::new() };
 
     let newest = draft.sets.values().filter_map(|set| set.listed.and_then(revision_of)).max();

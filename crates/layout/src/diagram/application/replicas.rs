@@ -49,7 +49,7 @@ pub(super) fn working(subject: &Subject<'_>) -> Option<Panel> {
 
 /// The last requests in the logs of these pods.
 pub(super) fn requests(cluster: &Cluster, pods: &[ObjectRef]) -> Option<Setting> {
-    let logs: Vec<_> = cluster.provenance.traffic.iter().filter(|log| pods.contains(&log.pod)).take(MAX_REQUESTS).collect();
+    let logs: Vec<_> = cluster.observations.traffic.iter().filter(|log| pods.contains(&log.pod)).take(MAX_REQUESTS).collect();
     let mut failures = Vec::new();
     for log in &logs {
         let mut all: Vec<&Answered> = log.backends().flat_map(|flow| &flow.requests).collect();

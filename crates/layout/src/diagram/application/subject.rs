@@ -2,14 +2,13 @@
 
 use std::borrow::Cow;
 
-use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_base::span::Span;
 use porthole_diagnose::read::scheduler::{Refusal, refusal};
 use porthole_explain::incident::State;
 use porthole_explain::incident::stage::{Stage, failed_stage};
-use porthole_explain::incident::start::{sources, stage_of, states};
+use porthole_explain::incident::start::{StageState, sources, stage_of, states};
 use porthole_model::cluster::Cluster;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -33,7 +32,7 @@ pub(super) struct Subject<'a> {
     /// The pod, or else the workload whose template is drawn.
     pub id: &'a ObjectRef,
     pub pod: Option<Cow<'a, Pod>>,
-    pub stages: Vec<(Stage, Text, Text, State)>,
+    pub stages: Vec<StageState>,
     /// The message about it that the incident quotes first, or else the error of the stage that fails.
     pub message: Option<Statement<'a>>,
     /// Whether the open incident begins in its pods, and not in its Service or elsewhere.
@@ -69,17 +68,7 @@ fn pod_of<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<Cow<'a, Pod>> {
 impl<'a> Subject<'a> {
     pub(crate) fn new(report: &'a Ranked<'a>, inventory: &'a Inventory, focus: &Focus<'_>, item: &'a Item, opened: &'a ObjectRef) -> Self {
         let cluster = &report.cluster;
-        let telling = |id: &&ObjectRef| {
-            let pod = cluster.pods.get(id);
-            (
-                focus.has(id),
-                pod.is_some_and(|pod| !pod.containers.is_empty()),
-                focus.objects.first() == Some(id),
-                *id == opened,
-                pod.map(|pod| pod_health(report, pod)),
-            )
-        };
-        let id = item.card.objects.iter().filter(|id| id.kind == Kind::Pod).max_by_key(telling).unwrap_or(opened);
+        let id = most_informative_pod(report, focus, item, opened);
         let quoted: Vec<Span> =
             focus.findings.iter().flat_map(|(finding, _)| finding.evidence.iter().take(MAX_LINES)).map(|line| line.span).collect();
         let (stated, mut statements) = sources(cluster, id);
@@ -88,16 +77,7 @@ impl<'a> Subject<'a> {
         statements.extend(owners.flat_map(|owner| sources(cluster, owner).1));
         // The state of a container is drawn anyway, and a back-off only repeats it.
         statements.retain(|statement| statement.text.contains(' ') && !statement.text.to_ascii_lowercase().starts_with("back-off"));
-        let failed = stages.iter().find(|stage| stage.3 == State::Failed).map(|stage| (stage.0, true));
-        let is_of_log = |statement: &Statement<'_>, line: Span| {
-            statement.carrier == Carrier::Log
-                && cluster
-                    .logs_about(id)
-                    .any(|fact| fact.message == statement.text && (overlap(fact.span, line) || overlap(fact.last_span, line)))
-        };
-        let by_line = |line: &Span| statements.iter().position(|statement| overlap(statement.span, *line) || is_of_log(statement, *line));
-        let by_stage = || statements.iter().position(|statement| failed.is_some() && stage_of(statement) == failed);
-        let message = quoted.iter().take(MAX_LINES).find_map(by_line).or_else(by_stage).map(|at| statements.swap_remove(at));
+        let message = best_message(cluster, id, &statements, &quoted, &stages).map(|at| statements.swap_remove(at));
         let is_cause =
             focus.findings.first().is_some_and(|(root, _)| root.subject.kind != Kind::Service && item.card.objects.contains(&root.subject));
         Self { report, inventory, item, id, is_cause, pod: pod_of(cluster, id), stages, message, quoted }
@@ -108,7 +88,7 @@ impl<'a> Subject<'a> {
     }
 
     pub(crate) fn state_of(&self, stage: Stage) -> State {
-        self.stages.iter().find(|own| own.0 == stage).map_or(State::NotShown, |own| own.3)
+        self.stages.iter().find(|own| own.stage == stage).map_or(State::NotShown, |own| own.state)
     }
 
     pub(crate) fn refusal(&self) -> Option<Refusal<'_>> {
@@ -134,6 +114,38 @@ impl<'a> Subject<'a> {
         let node = self.pod.as_ref().and_then(|pod| pod.node.as_ref()).map(|node| phrase!("on {node}", "位于 {node}", node = node.value));
         Card::new(self.part(""), std::iter::once(title).chain(node).map(words).collect())
     }
+}
+
+/// A pod of the incident, and of those one whose containers are known. Without pods, the object that was opened.
+fn most_informative_pod<'a>(report: &Ranked<'_>, focus: &Focus<'_>, item: &'a Item, opened: &'a ObjectRef) -> &'a ObjectRef {
+    let pods = item.card.objects.iter().filter(|id| id.kind == Kind::Pod);
+    let best = pods.max_by_key(|id| {
+        let pod = report.cluster.pods.get(id);
+        let has_containers = pod.is_some_and(|pod| !pod.containers.is_empty());
+        let is_cause = focus.objects.first() == Some(id);
+        (focus.has(id), has_containers, is_cause, *id == opened, pod.map(|pod| pod_health(report, pod)))
+    });
+    best.unwrap_or(opened)
+}
+
+/// The index of the statement that the incident quotes first, or else of the error of the stage that fails.
+fn best_message(cluster: &Cluster, id: &ObjectRef, statements: &[Statement<'_>], quoted: &[Span], stages: &[StageState]) -> Option<usize> {
+    for line in quoted.iter().take(MAX_LINES) {
+        if let Some(at) = statements.iter().position(|statement| is_on_line(cluster, id, statement, *line)) {
+            return Some(at);
+        }
+    }
+    let failed = stages.iter().find(|stage| stage.state == State::Failed)?;
+    statements.iter().position(|statement| stage_of(statement) == Some((failed.stage, true)))
+}
+
+/// A repeated message of a log is on its first and its last line.
+fn is_on_line(cluster: &Cluster, id: &ObjectRef, statement: &Statement<'_>, line: Span) -> bool {
+    if overlap(statement.span, line) {
+        return true;
+    }
+    statement.carrier == Carrier::Log
+        && cluster.logs_about(id).any(|fact| fact.message == statement.text && (overlap(fact.span, line) || overlap(fact.last_span, line)))
 }
 
 fn overlap(one: Span, other: Span) -> bool {

@@ -7,7 +7,8 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::{Placement, Role};
-use porthole_model::identity::{UNKNOWN_KIND, without_ids};
+use porthole_model::identity::groups::Workload;
+use porthole_model::identity::without_ids;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
@@ -20,32 +21,30 @@ use crate::diagram::card::pods::of_pods;
 use crate::diagram::chips::words;
 use crate::diagram::map::symbol;
 use crate::health::{Ranked, Readiness, object_health, pod_health};
-use crate::objects::{object_ref, pod_image, ready_health, template_image};
+use crate::objects::{pod_image, ready_health, template_image};
 use crate::scene::{Caption, Drawn, Health};
 use crate::traffic::routes::{hosts, is_way_in};
-use crate::workloads::gather::Draft;
 
 /// A workload's card lists this many pods, the least healthy first.
 const MAX_PODS: usize = 500;
 /// A longer name would be cut, so it loses its ids instead.
 const MAX_NAME_WITH_ID: usize = 36;
 
-pub(super) fn pods_of<'a>(draft: &Draft<'a>) -> Vec<&'a Pod> {
+pub(super) fn pods_of<'a>(draft: &Workload<'a>) -> Vec<&'a Pod> {
     draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied().collect()
 }
 
-pub(super) fn workload_id(namespace: &str, draft: &Draft<'_>) -> ObjectRef {
-    let kind = draft.place.kind.clone().unwrap_or_else(|| Kind::parse(UNKNOWN_KIND));
-    object_ref(kind, Some(namespace).filter(|name| !name.is_empty()), &draft.place.name)
+pub(super) fn workload_id(namespace: &str, draft: &Workload<'_>) -> ObjectRef {
+    draft.owner.id(Some(namespace).filter(|name| !name.is_empty()))
 }
 
 /// The card of a workload. A single pod stands for itself, unless its workload was pasted.
-pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef) -> Option<ObjectCard> {
+pub(super) fn workload(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef) -> Option<ObjectCard> {
     let mut pods = pods_of(draft);
     let sets = draft.sets.values().filter_map(|set| set.listed);
     let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|owner| owner.id.clone()).collect();
     let mut card = if pods.is_empty() { without_pods(report, draft, owners.first()?) } else { with_pods(report, draft, id, &pods) };
-    let name = &draft.place.name;
+    let name = &draft.owner.name;
     card.name = Caption::Name(
         Some(name).filter(|name| name.len() > MAX_NAME_WITH_ID).and_then(|name| without_ids(name)).unwrap_or_else(|| name.clone()),
     );
@@ -69,7 +68,7 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef) -
     Some(card)
 }
 
-fn with_pods(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef, pods: &[&Pod]) -> ObjectCard {
+fn with_pods(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef, pods: &[&Pod]) -> ObjectCard {
     // A Deployment replaces a pod as soon as that is deleted, so it no longer lacks this one.
     let is_deleted = |pod: &&Pod| id.kind == Kind::Deployment && !pod.merely_runs() && pod_status(pod) == "Terminating";
     let (replaced, current): (Vec<&Pod>, Vec<&Pod>) = pods.iter().copied().partition(is_deleted);
@@ -95,7 +94,7 @@ fn with_pods(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef, pods: &[&Po
 }
 
 /// Its icon shows its kind, so its detail is its schedule or its number of replicas.
-fn without_pods(report: &Ranked<'_>, draft: &Draft<'_>, id: &ObjectRef) -> ObjectCard {
+fn without_pods(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef) -> ObjectCard {
     let mut card = object(report, id);
     // No icon shows the kind of a custom resource.
     if !id.kind.is_custom() {

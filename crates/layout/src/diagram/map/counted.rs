@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_model::cluster::Cluster;
+use porthole_model::identity::groups::{Workload, Workloads, workloads_in};
 use porthole_model::records::record_of_pod;
 
 use crate::diagram::card::ObjectCard;
@@ -13,7 +14,6 @@ use crate::diagram::map::inventory::{Inventory, Item};
 use crate::diagram::map::services::WORKLOAD_ENDINGS;
 use crate::health::{Ranked, Readiness, pod_health};
 use crate::scene::{Caption, Health, Symbol};
-use crate::workloads::gather::{Draft, Drafts, gather_in};
 
 /// The workloads of a namespace that always have a card. Its tile has room for fewer.
 const LISTED: usize = 90;
@@ -30,7 +30,7 @@ pub(super) fn connected_namespaces(cluster: &Cluster) -> BTreeSet<&str> {
 }
 
 /// The card for the workloads about which the text says only that their pods are ready; `None` if the namespace is small.
-pub(super) fn item(report: &Ranked<'_>, namespace: &str, drafts: &Drafts<'_>) -> Option<Item> {
+pub(super) fn item(report: &Ranked<'_>, namespace: &str, drafts: &Workloads<'_>) -> Option<Item> {
     let (mut positions, mut pods) = (Vec::new(), Vec::new());
     for (position, draft) in drafts.values().enumerate().skip(LISTED) {
         let own = pods_of(draft);
@@ -46,8 +46,8 @@ pub(super) fn item(report: &Ranked<'_>, namespace: &str, drafts: &Drafts<'_>) ->
 }
 
 /// A Service may join a workload by its name.
-fn has_only_pods(cluster: &Cluster, namespace: &str, draft: &Draft<'_>) -> bool {
-    let name = draft.place.name.as_str();
+fn has_only_pods(cluster: &Cluster, namespace: &str, draft: &Workload<'_>) -> bool {
+    let name = draft.owner.name.as_str();
     let stem = WORKLOAD_ENDINGS.iter().rev().find_map(|ending| name.strip_suffix(ending)).unwrap_or(name);
     draft.listed.is_none()
         && draft.sets.values().all(|set| set.listed.is_none())
@@ -67,7 +67,7 @@ impl Inventory {
         let Some((slot, positions)) = self.folded.remove(namespace).and_then(|at| Some((at, self.items.get(at)?.counted.clone()))) else {
             return;
         };
-        let drafts = gather_in(report, namespace);
+        let drafts = workloads_in(&report.cluster, namespace);
         let mut slot = Some(slot);
         for (position, draft) in drafts.values().enumerate().filter(|(position, _)| positions.binary_search(position).is_ok()) {
             self.add_workload(report, namespace, draft, position, slot.take());

@@ -7,6 +7,8 @@ use porthole_base::kind::Kind;
 use porthole_model::component::{Placement, Role};
 use porthole_model::graph::Relation;
 use porthole_model::identity::WorkloadId;
+use porthole_model::identity::groups::{Workload, workloads_by_namespace};
+use porthole_model::identity::{Basis, Owner};
 use porthole_model::object_ref::ObjectRef;
 
 use crate::diagram::card::ObjectCard;
@@ -20,8 +22,6 @@ use crate::health::Ranked;
 use crate::objects::object_ref;
 use crate::scene::{Caption, Drawn, Setting, Symbol};
 use crate::traffic::routes::is_way_in;
-use crate::workloads::gather::{Draft, gather_each};
-use crate::workloads::owner;
 
 /// A selector can match thousands of pods. These many are enough to find their workloads.
 pub(super) const MAX_ENDS: usize = 200;
@@ -117,7 +117,7 @@ impl Inventory {
     pub(crate) fn new(report: &Ranked<'_>) -> Self {
         let mut all = Self::default();
         let connected = counted::connected_namespaces(&report.cluster);
-        for (namespace, drafts) in gather_each(report) {
+        for (namespace, drafts) in workloads_by_namespace(&report.cluster) {
             let folded = if connected.contains(namespace) { None } else { counted::item(report, namespace, &drafts) };
             let counted = folded.as_ref().map_or(&[][..], |item| &item.counted);
             for (position, draft) in drafts.values().enumerate().filter(|(position, _)| counted.binary_search(position).is_err()) {
@@ -199,7 +199,14 @@ impl Inventory {
     }
 
     /// The new card replaces the one at `slot`, or else comes last.
-    pub(super) fn add_workload(&mut self, report: &Ranked<'_>, namespace: &str, draft: &Draft<'_>, position: usize, slot: Option<usize>) {
+    pub(super) fn add_workload(
+        &mut self,
+        report: &Ranked<'_>,
+        namespace: &str,
+        draft: &Workload<'_>,
+        position: usize,
+        slot: Option<usize>,
+    ) {
         let (cluster, pods) = (&report.cluster, pods_of(draft));
         let id = workload_id(namespace, draft);
         let Some(card) = workload(report, draft, &id) else { return };
@@ -214,10 +221,10 @@ impl Inventory {
         let is_hook = matches!(id.kind, Kind::Pod | Kind::Job)
             && cluster.graph.spec(&id).is_some_and(|spec| spec.annotation("helm.sh/hook").is_some());
         // A pod is found through its workload, unless the kind of that is unknown.
-        let indexed = card.objects.iter().filter(|it| it.kind != Kind::Pod || draft.place.kind.is_none());
+        let indexed = card.objects.iter().filter(|it| it.kind != Kind::Pod || draft.owner.kind.is_none());
         let at = slot.unwrap_or(self.items.len());
         // A Service finds its namesake as a Deployment if the kind is unknown.
-        let by_name = draft.place.kind.is_none().then(|| ObjectRef { kind: Kind::Deployment, ..id.clone() });
+        let by_name = draft.owner.kind.is_none().then(|| ObjectRef { kind: Kind::Deployment, ..id.clone() });
         for id in indexed.chain(&holder).chain([&id]).chain(&by_name) {
             self.index.insert(id, at);
         }
@@ -248,16 +255,16 @@ impl Inventory {
 /// The workload that a pod, a ReplicaSet or a Job belongs to, or the custom resource that stands for an object.
 fn workload_of(report: &Ranked<'_>, id: &ObjectRef) -> Option<ObjectRef> {
     let namespace = id.namespace.as_deref();
-    let place = match id.kind {
-        Kind::Pod if let Some(pod) = report.cluster.pods.get(id) => owner::place_of(report, pod),
+    let owner = match id.kind {
+        Kind::Pod if let Some(pod) = report.cluster.pods.get(id) => Owner::of_pod(&report.cluster, pod),
         // Events also name pods that no list shows.
         Kind::Pod => {
             let workload = WorkloadId::of(id);
             return Some(object_ref(workload.kind()?.clone(), namespace, workload.name()));
         }
-        Kind::ReplicaSet | Kind::Job => owner::of_object(report, namespace, &id.kind, &id.name, Drawn::Seen),
+        Kind::ReplicaSet | Kind::Job => Owner::of_object(&report.cluster, id, Basis::Proved),
         Kind::Service | Kind::Deployment | Kind::StatefulSet => return report.cluster.server_of(id).cloned(),
         _ => return None,
     };
-    Some(object_ref(place.kind?, namespace, &place.name))
+    Some(object_ref(owner.kind?, namespace, &owner.name))
 }

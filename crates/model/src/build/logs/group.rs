@@ -7,7 +7,7 @@ use porthole_read::parse::record::{Level, LogLine};
 
 use crate::log_fact::LogFact;
 use crate::object_ref::ObjectRef;
-use crate::provenance::Series;
+use crate::observations::Series;
 use crate::traffic::TREND;
 
 /// Beyond this, the template that has been absent for longest is dropped.

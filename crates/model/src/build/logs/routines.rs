@@ -9,7 +9,7 @@ use porthole_base::strings::{hash_of, template_of};
 use porthole_base::time::Clock;
 
 use crate::build::logs::group::Group;
-use crate::provenance::{Activity, LineKind};
+use crate::observations::{Activity, LineKind};
 
 /// Further templates are not counted.
 const MAX_ROUTINES: usize = 2_000;

@@ -4,7 +4,7 @@ use porthole_base::span::Span;
 use porthole_base::strings::template_of;
 
 use crate::object_ref::ObjectRef;
-use crate::provenance::Stall;
+use crate::observations::Stall;
 
 const STARTS: [&str; 7] = ["received", "start", "started", "starting", "processing", "performing", "reserved"];
 const ENDS: [&str; 8] = ["succeeded", "finished", "completed", "done", "processed", "performed", "failed", "raised"];

@@ -47,7 +47,7 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
     for (at, id, is_guess) in owners {
         let Some(log) = cluster.logs.get_mut(at) else { continue };
         if is_guess {
-            cluster.provenance.guessed.extend([log.span, log.last_span]);
+            cluster.observations.guessed.extend([log.span, log.last_span]);
         }
         (log.name, log.namespace) = (Some(id.name), id.namespace);
     }
@@ -58,7 +58,7 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
         }
     }
     cluster.log_texts = texts;
-    let mut traffic = std::mem::take(&mut cluster.provenance.traffic);
+    let mut traffic = std::mem::take(&mut cluster.observations.traffic);
     for log in traffic.iter_mut().filter(|log| log.pod.kind != Kind::Pod || log.pod.is_stand_in()) {
         if let Some(pod) = selected(cluster, log.first_line) {
             log.pod = pod;
@@ -66,7 +66,7 @@ pub(super) fn name(cluster: &mut Cluster, parts: &Parts) {
     }
     traffic.retain(|log| !log.pod.is_stand_in() || !cluster.provenance.is_collected(log.first_line));
     traffic.order_by(|one, other| one.pod.name.cmp(&other.pod.name));
-    cluster.provenance.traffic = traffic;
+    cluster.observations.traffic = traffic;
 }
 
 /// `$POD`, `$(…)` or `<pod>`.

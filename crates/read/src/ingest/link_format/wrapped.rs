@@ -119,7 +119,7 @@ pub fn file_of_link(payload: &str) -> Vec<u8> {
 
 /// Extracts the payload of a file, a saved page, or a text that begins with a link, in the form of a link. Does not validate it.
 pub fn payload_of_file(bytes: &[u8]) -> Option<String> {
-    if !is_parcel(bytes) {
+    if !is_payload(bytes) {
         return None;
     }
     Some(match Container::read(bytes).ok()? {
@@ -130,7 +130,7 @@ pub fn payload_of_file(bytes: &[u8]) -> Option<String> {
 }
 
 /// Whether these first bytes belong to a shared file, a saved page or a share link.
-pub fn is_parcel(head: &[u8]) -> bool {
+pub fn is_payload(head: &[u8]) -> bool {
     let text = head.trim_ascii_start();
     let text = text.strip_prefix(b"<").unwrap_or(text);
     head.starts_with(FILE)

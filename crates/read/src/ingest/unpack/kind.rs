@@ -5,7 +5,7 @@ use std::io::Read;
 use tar::Header;
 
 use crate::ingest::link_format::saved_page::{PAGE_HEAD_LEN, is_html};
-use crate::ingest::link_format::wrapped::is_parcel;
+use crate::ingest::link_format::wrapped::is_payload;
 
 /// Number of bytes that identify a file: the size of a tar header.
 pub(super) const HEAD: usize = 512;
@@ -37,7 +37,7 @@ pub(crate) fn kind(head: &[u8]) -> Kind {
         // The mark of a split zip that ended up in a single file.
         [b'P', b'K', 7, 8, b'P', b'K', 3, 4, ..] | [b'P', b'K', b'0', b'0', b'P', b'K', 3, 4, ..] => Kind::Zip,
         _ if is_tar(head) => Kind::Tar,
-        _ if is_parcel(head) => Kind::Payload,
+        _ if is_payload(head) => Kind::Payload,
         _ => Kind::Plain,
     }
 }

@@ -178,7 +178,7 @@ impl DescribeReading {
         let stray = remove_stray_lines(&mut lines, &spans, self.base);
         let fields = outline(lines.iter().map(String::as_str).zip(spans.iter().copied()));
         let fragment = std::mem::take(&mut self.fragment);
-        let corrected = self.context.told.as_ref().and_then(|it| it.resource.clone());
+        let corrected = self.context.correction.as_ref().and_then(|it| it.resource.clone());
         let resource =
             corrected.or_else(|| resource_from_fields(&fields)).or_else(|| self.context.resource().map(plural)).unwrap_or_default();
         let misplaced = || if resource == "pods" && !fragment { misplaced_failure(&fields) } else { None };
@@ -245,11 +245,11 @@ impl Reading for DescribeReading {
             // A blank line can be between objects or inside a value; the next line decides.
             let Some(next) = (1..look.len()).find(|at| !look.text(*at).trim().is_empty()) else { return 1 };
             let section = is_section(look.text(next)) || Data::begins(look.from(next)).is_some();
-            let sure = section
+            let is_certain = section
                 || indent(look.text(next)) > self.base
                 || begins_object(look.from(next), self.base)
                 || self.clearly_belongs(look.text(next));
-            return if sure && next < 4 { self.push(look) } else { 0 };
+            return if is_certain && next < 4 { self.push(look) } else { 0 };
         }
         if let Some(count) = termination_message_lines(look) {
             return self.push_joined(look, count);
@@ -287,8 +287,8 @@ impl Reading for DescribeReading {
             issues.push(Issue { span: self.span, message });
         }
         issues.extend(self.damage.take());
-        let sure = if self.fragments > 0 || resource.is_none() { MatchCertainty::Likely } else { MatchCertainty::Certain };
-        Part { sure, resource, namespace, issues, ..Part::new("describe", self.count, taken_for) }
+        let certainty = if self.fragments > 0 || resource.is_none() { MatchCertainty::Likely } else { MatchCertainty::Certain };
+        Part { certainty, resource, namespace, issues, ..Part::new("describe", self.count, taken_for) }
     }
 }
 

@@ -82,7 +82,7 @@ impl Reading for Rows {
     /// A console shows one page of a filtered list, so nothing is known to be missing.
     fn close(self: Box<Self>, _sink: &mut dyn Sink) -> Part {
         Part {
-            sure: MatchCertainty::Likely,
+            certainty: MatchCertainty::Likely,
             resource: Some("pods".to_owned()),
             ..Part::new("table", self.count, count_phrase(self.count, "pods"))
         }

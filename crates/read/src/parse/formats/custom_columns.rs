@@ -69,13 +69,13 @@ impl Reading for Rows {
     }
 
     fn close(self: Box<Self>, sink: &mut dyn Sink) -> Part {
-        let Layout { resource, meanings, sure, .. } = self.layout;
+        let Layout { resource, meanings, certainty, .. } = self.layout;
         let has_namespaces = meanings.contains(&Meaning::Column("NAMESPACE"));
         let listed = Listed { resource: &resource, has_namespaces, namespace: None, whole: self.whole, rows: self.count, span: self.span };
         sink.record(Record::Listed(listed));
         let namespace = if has_namespaces { Some("*") } else { self.context.namespace() }.map(str::to_owned);
         let part = Part::new(if resource == "events" { "events" } else { "table" }, self.count, count_phrase(self.count, &resource));
-        Part { sure: sure.unwrap_or(part.sure), namespace, resource: Some(resource), ..part }
+        Part { certainty: certainty.unwrap_or(part.certainty), namespace, resource: Some(resource), ..part }
     }
 }
 

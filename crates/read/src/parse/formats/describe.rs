@@ -45,7 +45,7 @@ fn with_resource_of_command(context: &Context) -> Context {
     let resource =
         context.asked.resource().filter(|it| context.asked.verb == "describe" && matches!(*it, "roles" | "replicationcontrollers"));
     let from_command = || Some(Rc::new(CorrectedFields { resource: Some(resource?.to_owned()), ..CorrectedFields::default() }));
-    Context { told: context.told.clone().or_else(from_command), ..context.clone() }
+    Context { correction: context.correction.clone().or_else(from_command), ..context.clone() }
 }
 
 /// Whether the state of a container or a failed pod starts here. People often copy just these two or three lines.

@@ -126,7 +126,7 @@ impl Reading for Events {
 
     fn close(self: Box<Self>, _sink: &mut dyn Sink) -> Part {
         Part {
-            sure: MatchCertainty::Likely,
+            certainty: MatchCertainty::Likely,
             resource: Some("events".to_owned()),
             ..Part::new("events", self.rows, count_phrase(self.rows, "events"))
         }

@@ -108,7 +108,7 @@ impl Format for Foreign {
 fn sign(look: Lookahead<'_>, context: &Context) -> Option<Sign> {
     let sign = sign::find_sign(look)?;
     let command = &context.asked;
-    let is_corrected = context.told.as_ref().is_some_and(|correction| correction.resource.is_some());
+    let is_corrected = context.correction.as_ref().is_some_and(|correction| correction.resource.is_some());
     let below = context.command_seen && matches!(command.verb.as_str(), "get" | "describe" | "logs" | "events" | "top");
     // `helm list` starts with NAME like a kubectl table. Tables with known columns, and those of custom resources, are kubectl's.
     let table = header(look.text(0)).is_some_and(|it| {
@@ -190,9 +190,10 @@ impl Output {
                 self.containers.exits(text).map(|name| (name, "controlplane-container-exits"))
             }
             program @ ("kubeadm" | "etcdctl") if !text.contains("[WARNING") => {
-                let sign = look_up(text, Circumstances { program: Some(program), level: Level::Error, ..Circumstances::default() }).sign;
+                let signal =
+                    look_up(text, Circumstances { program: Some(program), level: Level::Error, ..Circumstances::default() }).signal;
                 // Errors that any program can hit, here on the way to the cluster.
-                (sign.starts_with("kube") || sign.starts_with("etcd-")).then_some((program, sign))
+                (signal.starts_with("kube") || signal.starts_with("etcd-")).then_some((program, signal))
             }
             _ => None,
         };
@@ -293,12 +294,12 @@ impl Reading for Output {
             tool = program,
         );
         let taken_for = phrase!("output from `{tool}`, not kubectl", "`{tool}` 的输出，不是 kubectl 的输出", tool = program);
-        let sure = if self.sign.is_some_and(Sign::certain) { MatchCertainty::Certain } else { MatchCertainty::Likely };
+        let certainty = if self.sign.is_some_and(Sign::certain) { MatchCertainty::Certain } else { MatchCertainty::Likely };
         let is_read = self.inspection.is_some() || self.lookup.is_answered || self.sign.is_some_and(|sign| machine::is_read(sign.program));
         if self.emitted > 0 || is_read {
-            return Part { sure, ..Part::new("health", self.emitted, taken_for) };
+            return Part { certainty, ..Part::new("health", self.emitted, taken_for) };
         }
         let issues = self.first.map(|span| Issue { span, message }).into_iter().collect();
-        Part { sure, issues, ..Part::new("unknown", 0, taken_for) }
+        Part { certainty, issues, ..Part::new("unknown", 0, taken_for) }
     }
 }

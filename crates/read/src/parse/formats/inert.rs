@@ -66,7 +66,7 @@ fn output(look: Lookahead<'_>, context: &Context) -> Option<Output> {
         || sample(text).is_some_and(|has_labels| has_labels || typed.contains("/metrics") || sample(look.text(1)) == Some(true));
     if is_metric {
         // A log that quotes metrics is still a log.
-        return (context.asked.verb != "logs" && !of_path(&context.path).is_some_and(|it| it.sure)).then_some(Output::Metrics);
+        return (context.asked.verb != "logs" && !of_path(&context.path).is_some_and(|it| it.is_certain)).then_some(Output::Metrics);
     }
     if typed.is_empty() {
         return None;

@@ -226,6 +226,8 @@ impl Reading for Sentences {
     }
 
     fn close(self: Box<Self>, _sink: &mut dyn Sink) -> Part {
-        Part { sure: MatchCertainty::Likely, ..Part::new("log", self.rows, phrase!("an application message", "程序输出的一句话")) }
+        Part {
+            certainty: MatchCertainty::Likely, ..Part::new("log", self.rows, phrase!("an application message", "程序输出的一句话"))
+        }
     }
 }

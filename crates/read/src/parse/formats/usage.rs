@@ -69,7 +69,7 @@ fn tool_in_advice(line: &str) -> Option<&str> {
 /// The tool that rejects its command line at the first line ahead, unless that may be a program in a container.
 fn tool<'a>(look: Lookahead<'a>, context: &'a Context) -> Option<&'a str> {
     let (_, word) = rejected(look.text(0))?;
-    if of_path(&context.path).is_some_and(|it| it.sure) {
+    if of_path(&context.path).is_some_and(|it| it.is_certain) {
         return None;
     }
     let (typed, program) = (context.typed.text.as_str(), context.typed.command.program.as_str());

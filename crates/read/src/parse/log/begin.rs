@@ -59,7 +59,7 @@ pub(crate) fn detect_log(look: Lookahead<'_>, context: &Context) -> Option<LogEv
         return Some(LogEvidence::Block);
     }
     let path = of_path(&context.path);
-    if path.is_some_and(|it| it.sure) {
+    if path.is_some_and(|it| it.is_certain) {
         return Some(LogEvidence::Path);
     }
     if headed(text).is_some() {

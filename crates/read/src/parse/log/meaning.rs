@@ -15,7 +15,7 @@ pub(super) fn signature(text: &str, level: Level, of: &LogOf<'_>) -> Option<&'st
     // Known noise at level info is not kept.
     let meaning =
         known.meaning.map(|it| it.entry).filter(|it| it.harm != Harm::None || level >= Level::Warning || it.has_tag(Tag::FaultIfChosen));
-    Some(known.sign).filter(|it| !it.is_empty()).or_else(|| Some(meaning?.id))
+    Some(known.signal).filter(|it| !it.is_empty()).or_else(|| Some(meaning?.id))
 }
 
 /// In `ERROR: Permission denied`, a generic pattern takes the level for the name of a file. The line would then replace the last one that

@@ -6,7 +6,7 @@ use porthole_base::strings::is_generated;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct OfPath<'a> {
     /// Whether the path alone proves that the file is a log. Otherwise the content decides as well.
-    pub sure: bool,
+    pub is_certain: bool,
     /// The pod's namespace.
     pub namespace: Option<&'a str>,
     /// The pod; for the log of a service, the node.
@@ -26,8 +26,8 @@ pub(crate) fn of_path(path: &str) -> Option<OfPath<'_>> {
     let at = |at: usize| folders.get(at).copied();
     let position = |name: &str| folders.iter().rposition(|part| *part == name);
     let is_log = has_extension(file, "log");
-    let pod = |namespace, name, program| Some(OfPath { sure: true, namespace, name, program });
-    let service = |name, program| Some(OfPath { sure: true, namespace: None, name, program });
+    let pod = |namespace, name, program| Some(OfPath { is_certain: true, namespace, name, program });
+    let service = |name, program| Some(OfPath { is_certain: true, namespace: None, name, program });
 
     // A dump: NAMESPACE/POD/logs.txt. Its lines name pod and container. Elsewhere, a file of that name is the user's own.
     if *file == "logs.txt" {
@@ -105,7 +105,7 @@ pub(crate) fn of_path(path: &str) -> Option<OfPath<'_>> {
     }
     // Cilium: logs-POD-CONTAINER-DATE-TIME.log, all in one folder.
     let cilium = name.strip_prefix("logs-").filter(|rest| generated(rest).is_some());
-    Some(OfPath { sure: cilium.is_some(), name: generated(cilium.unwrap_or(name)), ..OfPath::default() })
+    Some(OfPath { is_certain: cilium.is_some(), name: generated(cilium.unwrap_or(name)), ..OfPath::default() })
 }
 
 /// Endings of most namespaces from which Rancher's collector takes pods.
@@ -171,7 +171,7 @@ mod tests {
         ] {
             let it = of_path(path).unwrap_or_else(|| panic!("{path}"));
             let found = (it.namespace.unwrap_or_default(), it.name.unwrap_or_default(), it.program.unwrap_or_default());
-            assert_eq!((it.sure, found), (true, (namespace, name, program)), "{path}");
+            assert_eq!((it.is_certain, found), (true, (namespace, name, program)), "{path}");
         }
     }
 
@@ -181,7 +181,7 @@ mod tests {
             assert_eq!(of_path(path), Some(OfPath::default()), "{path}");
         }
         let named = of_path("web-7d9b774848-ml9x9.log").unwrap();
-        assert_eq!((named.sure, named.name), (false, Some("web-7d9b774848-ml9x9")));
+        assert_eq!((named.is_certain, named.name), (false, Some("web-7d9b774848-ml9x9")));
         for path in ["pods.txt", "mg/namespaces/x/pods/a/a.yaml", "catalog", "paste", "", "logs/pods.txt"] {
             assert_eq!(of_path(path), None, "{path}");
         }

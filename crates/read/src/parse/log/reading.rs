@@ -330,10 +330,10 @@ impl Reading for LogReading {
             sink.record(Record::LogRead(LogRead { of, times: (&self.times.0, &self.times.1), span }));
         }
         let taken_for = describe_log(namespace.as_deref(), name.as_deref(), program.as_deref(), self.rows);
-        let sure =
+        let certainty =
             if self.how == LogEvidence::Shape || self.how == LogEvidence::Named { MatchCertainty::Likely } else { MatchCertainty::Certain };
         let namespace = namespace.as_deref().map(str::to_owned);
-        Part { sure, namespace, ..Part::new("log", self.rows, taken_for) }
+        Part { certainty, namespace, ..Part::new("log", self.rows, taken_for) }
     }
 }
 

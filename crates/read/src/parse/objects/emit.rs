@@ -94,7 +94,7 @@ impl Objects {
         let of_list = list_kind.and_then(|kind| kind.strip_suffix("List")).filter(|kind| !kind.is_empty());
         let metadata = value.get("metadata").filter(|it| it.sort() == Sort::Map).unwrap_or(value);
         let text = |key: &str| metadata.get(key).and_then(Value::str);
-        let corrected = context.told.as_ref().and_then(|correction| correction.resource.as_deref());
+        let corrected = context.correction.as_ref().and_then(|correction| correction.resource.as_deref());
         let kind = kind.or(of_list).or(corrected).or_else(|| kind_by_shape(value, &context.path));
         // The command identifies a fragment of an object.
         let command = &context.asked;
@@ -118,7 +118,7 @@ impl Objects {
 
     /// Whether a list item has a name but no recognisable kind. It must then wait for the kind of the list, which may follow the items.
     pub(crate) fn awaits(value: Value<'_>, context: &Context) -> bool {
-        let corrected = context.told.as_ref().is_some_and(|correction| correction.resource.is_some());
+        let corrected = context.correction.as_ref().is_some_and(|correction| correction.resource.is_some());
         !corrected && value.get("kind").is_none() && value.at("metadata.name").is_some() && kind_by_shape(value, &context.path).is_none()
     }
 
@@ -205,7 +205,7 @@ impl Objects {
         }
         if self.other_records > 0 && self.count == 0 {
             return Part {
-                sure: MatchCertainty::Likely,
+                certainty: MatchCertainty::Likely,
                 ..Part::new("objects", self.other_records, phrase!("a response, or part of an object", "程序的响应，或对象的一部分"))
             };
         }

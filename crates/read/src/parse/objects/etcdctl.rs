@@ -26,7 +26,7 @@ pub(super) fn emit(value: Value<'_>, places: &dyn Places, sink: &mut dyn Sink) -
             }
         };
         let known = look_up(&message, Circumstances { program: of.program, level: Level::Error, ..Circumstances::default() });
-        let signature = Some(known.sign).filter(|it| !it.is_empty()).or(known.meaning.map(|it| it.entry.id)).unwrap_or_default();
+        let signature = Some(known.signal).filter(|it| !it.is_empty()).or(known.meaning.map(|it| it.entry.id)).unwrap_or_default();
         sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(&message), span }));
     }
     true

@@ -327,7 +327,7 @@ impl Reading for YamlLines {
         let mut part = self.objects.close(list_kind.as_deref(), self.span, &self.context, sink);
         if self.fragment && part.format == "unknown" {
             part = Part {
-                sure: MatchCertainty::Likely,
+                certainty: MatchCertainty::Likely,
                 issues: Vec::new(),
                 ..Part::new("objects", 0, phrase!("part of a YAML object", "YAML 对象的一部分"))
             };

@@ -30,7 +30,7 @@ pub(crate) struct Layout {
     pub(crate) meanings: Vec<Meaning>,
     pub(crate) has_header: bool,
     /// How certain the resource is, if no command names it.
-    pub(crate) sure: Option<MatchCertainty>,
+    pub(crate) certainty: Option<MatchCertainty>,
     /// The positions of the columns, if a header shows them.
     cutter: Option<Cutter>,
 }
@@ -38,7 +38,7 @@ pub(crate) struct Layout {
 impl Layout {
     /// The table that begins at the first line ahead.
     pub(crate) fn detect(look: Lookahead<'_>, context: &Context) -> Option<Self> {
-        if !context.asked.may_show_kubectl() || context.told.is_some() {
+        if !context.asked.may_show_kubectl() || context.correction.is_some() {
             return None;
         }
         let layout = context.asked.values.then(|| Self::of_command(look, context)).flatten().or_else(|| Self::of_header(look, context))?;
@@ -59,7 +59,7 @@ impl Layout {
             resource: resource.to_owned(),
             meanings,
             has_header,
-            sure: None,
+            certainty: None,
             cutter,
         })
     }
@@ -107,8 +107,8 @@ impl Layout {
         };
         let meanings: Vec<Meaning> = titles.iter().map(|title| Meaning::of_title(resource, title)).collect();
         let has_one_name = meanings.iter().filter(|it| **it == Meaning::Column("NAME")).count() == 1;
-        let sure = context.resource().is_none().then_some(MatchCertainty::Likely);
-        has_one_name.then(|| Self { resource: resource.to_owned(), meanings, has_header: true, sure, cutter: Some(cutter) })
+        let certainty = context.resource().is_none().then_some(MatchCertainty::Likely);
+        has_one_name.then(|| Self { resource: resource.to_owned(), meanings, has_header: true, certainty, cutter: Some(cutter) })
     }
 
     /// The cells of a line with their meanings; `None` if it is not a row.

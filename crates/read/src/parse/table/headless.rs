@@ -37,7 +37,7 @@ const MAX_LABEL_COLUMNS: usize = 6;
 /// Whether rows without a header begin at the first line ahead.
 pub(crate) fn is_headless_table(look: Lookahead<'_>, context: &Context) -> bool {
     // If the user says that these are rows, only their first words must be names.
-    let corrected = || context.told.as_ref().is_some_and(|it| it.resource.is_some() && !it.ignored);
+    let corrected = || context.correction.as_ref().is_some_and(|it| it.resource.is_some() && !it.ignored);
     corrected() && !look.text(0).trim().is_empty() || table(look, context).is_some()
 }
 
@@ -47,11 +47,11 @@ fn columns(names: &[&str]) -> Header {
 
 /// Starts reading them.
 pub(crate) fn open_headless(look: Lookahead<'_>, context: &Context) -> Opened {
-    let corrected = context.told.as_ref().and_then(|it| it.resource.as_deref());
+    let corrected = context.correction.as_ref().and_then(|it| it.resource.as_deref());
     let (header, name) = table(look, context).unwrap_or_else(|| (Header { apart: Apart::First, ..columns(&["NAME", "MESSAGE"]) }, ""));
     let name = corrected.unwrap_or(name).to_owned();
     let usage = header.columns.iter().any(|column| column.name == "CPU(cores)");
-    let resource = Resource { name, sure: MatchCertainty::Likely, doubt: None, usage };
+    let resource = Resource { name, certainty: MatchCertainty::Likely, doubt: None, usage };
     Opened::Lines(Box::new(TableReading::without_header(header, resource, context, look)))
 }
 

@@ -74,7 +74,7 @@ impl TableReading {
         let first = header(text).unwrap_or_else(|| Header { columns: Vec::new(), apart: crate::parse::table::header::Apart::Place });
         let (header, wrap) = Wrap::detect(first.clone(), look);
         let resource = resource(&header, look.text(wrap.lines), context);
-        let first = (wrap.pieces > 1).then(|| Cutter::beginning(first, &resource.name));
+        let first = (wrap.lines > 1).then(|| Cutter::beginning(first, &resource.name));
         let mut reading = Self::new(header, resource, context, look.span(0));
         reading.first = first;
         reading.header = Some(text.to_owned());
@@ -113,7 +113,7 @@ impl TableReading {
     /// Reads the row at the first line ahead: leaves its cells in `self.cells`, and returns its text and number of lines.
     fn row<'l>(&mut self, look: Lookahead<'l>) -> Option<(Cow<'l, str>, usize)> {
         let text = look.text(0);
-        if self.wrap.pieces == 1 && self.exactly(text) {
+        if self.wrap.lines == 1 && self.exactly(text) {
             if !self.wrap.continues(look) || self.alone(look.text(1)) || !self.wraps(look) {
                 return Some((text.into(), 1));
             }
@@ -156,7 +156,7 @@ impl TableReading {
         while lines < look.len().min(MAX_ROW_LINES) {
             let next = look.text(lines);
             let ended = next.trim().is_empty() || header(next).is_some();
-            let full = lines < self.wrap.pieces || self.wrap.continues(look.from(lines - 1)) || self.wrap.width.is_none() && lines == 1;
+            let full = lines < self.wrap.lines || self.wrap.continues(look.from(lines - 1)) || self.wrap.width.is_none() && lines == 1;
             if ended || !full || self.begins_row(next) {
                 break;
             }
@@ -316,7 +316,7 @@ impl Reading for TableReading {
         if self.is_custom {
             self.cutter.widen(text);
         }
-        self.wrap.sees(text);
+        self.wrap.note_length(text);
         let Some((mut row, mut lines)) = self.row(look) else { return self.misfit(look) };
         if self.resource.name == "events" && self.cutter.sorts.last() == Some(&CellKind::Text) {
             (row, lines) = with_output(row, lines, look, |text| self.alone(text));
@@ -364,10 +364,10 @@ impl Reading for TableReading {
         } else {
             count_phrase(self.rows, &resource)
         };
-        let sure = if self.header.is_none() { self.resource.sure.min(MatchCertainty::Likely) } else { self.resource.sure };
+        let certainty = if self.header.is_none() { self.resource.certainty.min(MatchCertainty::Likely) } else { self.resource.certainty };
         Part {
             format,
-            sure,
+            certainty,
             namespace: if has_namespaces { Some("*".to_owned()) } else { self.context.namespace().map(str::to_owned) },
             rows: self.rows,
             taken_for,

@@ -14,7 +14,7 @@ pub(crate) struct Resource {
     /// Plural name; empty if unknown.
     pub name: String,
     /// How certain it is.
-    pub sure: MatchCertainty,
+    pub certainty: MatchCertainty,
     /// Other possible resources.
     pub doubt: Option<Phrase>,
     /// Whether it shows usage, as `kubectl top` does.
@@ -50,8 +50,8 @@ fn may_be_nodes(columns: &[&str], row: &str, context: &Context) -> bool {
 pub(crate) fn resource(header: &Header, row: &str, context: &Context) -> Resource {
     let columns: Vec<&str> = header.columns.iter().map(|column| column.name.as_str()).collect();
     let usage = columns.iter().any(|column| column.starts_with("CPU(cores)"));
-    let certain = |name: &str| Resource { name: name.to_owned(), sure: MatchCertainty::Certain, doubt: None, usage };
-    if let Some(corrected) = context.told.as_ref().and_then(|it| it.resource.as_deref()) {
+    let certain = |name: &str| Resource { name: name.to_owned(), certainty: MatchCertainty::Certain, doubt: None, usage };
+    if let Some(corrected) = context.correction.as_ref().and_then(|it| it.resource.as_deref()) {
         return certain(corrected);
     }
     let mut fitting = identify(&columns);
@@ -64,7 +64,7 @@ pub(crate) fn resource(header: &Header, row: &str, context: &Context) -> Resourc
         ([one], Some(requested)) if !is_custom(requested) || is_distinctive(one) => certain(one),
         ([one], None) => certain(one),
         ([] | [_], Some(requested)) => certain(requested),
-        ([], None) => Resource { sure: MatchCertainty::Guessed, ..certain("") },
+        ([], None) => Resource { certainty: MatchCertainty::Guessed, ..certain("") },
         (several, requested) => {
             let in_row = |words: &&[&str]| row.split_whitespace().any(|word| words.contains(&word));
             let by_word = WORDS.iter().find(|(name, words)| several.contains(name) && in_row(words));
@@ -75,7 +75,7 @@ pub(crate) fn resource(header: &Header, row: &str, context: &Context) -> Resourc
                 (_, Some(requested)) if is_custom(requested) => certain(requested),
                 (Some((name, _)), _) => certain(name),
                 (None, Some(requested)) => certain(requested),
-                (None, None) if possible.is_empty() => Resource { sure: MatchCertainty::Guessed, ..certain("") },
+                (None, None) if possible.is_empty() => Resource { certainty: MatchCertainty::Guessed, ..certain("") },
                 (None, None) => doubtful(&possible, &context.path, usage),
             }
         }
@@ -87,7 +87,7 @@ fn doubtful(several: &[&'static str], path: &str, usage: bool) -> Resource {
     let file = path.rsplit('/').next().unwrap_or(path).to_ascii_lowercase();
     let by_file = several.iter().find(|it| file.contains(**it));
     if let Some(name) = by_file {
-        return Resource { name: (*name).to_owned(), sure: MatchCertainty::Likely, doubt: None, usage };
+        return Resource { name: (*name).to_owned(), certainty: MatchCertainty::Likely, doubt: None, usage };
     }
     // Among many kinds, none is more likely than the others.
     let name = several.first().copied().filter(|_| several.len() <= 3).unwrap_or_default();
@@ -106,5 +106,5 @@ fn doubtful(several: &[&'static str], path: &str, usage: bool) -> Resource {
             name = name,
         )
     };
-    Resource { name: name.to_owned(), sure: MatchCertainty::Guessed, doubt: Some(doubt), usage }
+    Resource { name: name.to_owned(), certainty: MatchCertainty::Guessed, doubt: Some(doubt), usage }
 }

@@ -17,10 +17,8 @@ const MAX_HEADER_LINES: usize = 6;
 /// How a table was wrapped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Wrap {
-    /// Lines of the header.
+    /// The lines of the header. No row has fewer.
     pub lines: usize,
-    /// Minimum lines of a row.
-    pub pieces: usize,
     /// The terminal's width, if the header was wrapped as well.
     pub width: Option<usize>,
     /// The longest line so far.
@@ -39,40 +37,22 @@ pub(crate) enum Join {
 impl Wrap {
     /// A table with one line for each row, as far as is known.
     pub(crate) fn none() -> Self {
-        Self { lines: 1, pieces: 1, width: None, longest: 0 }
+        Self { lines: 1, width: None, longest: 0 }
     }
 
     /// The complete header at the first line ahead, given its first line, and how the table is wrapped.
     pub(crate) fn detect(first: Header, look: Lookahead<'_>) -> (Header, Self) {
-        let mut wrap = Self { longest: (0..look.len()).map(|at| length(look.text(at))).max().unwrap_or(0), ..Self::none() };
-        let mut whole = first;
-        if whole.apart != Apart::Place {
-            return (whole, wrap);
+        let longest = longest_line(look);
+        if first.apart != Apart::Place {
+            return (first, Self { longest, ..Self::none() });
         }
-        let like = (1..look.len().min(MAX_HEADER_LINES)).take_while(|at| is_header_like(look.text(*at))).count();
-        // A terminal wraps at a fixed width, even inside a word.
-        let width = wrap.longest;
-        let hard = |lines: usize| {
-            header(&unwrap_lines(look, lines, Join::Hard(Some(width)))).filter(|it| it.columns.iter().all(|column| is_column(&column.name)))
-        };
-        if let Some((lines, more)) = (2..=like + 1).rev().find_map(|lines| Some((lines, hard(lines)?))) {
-            whole = more;
-            wrap.lines = lines;
-        } else {
-            // A mail program wraps at a space.
-            while let Some(more) = continued(look.text(wrap.lines)).filter(|_| wrap.lines <= like) {
-                let before = width * wrap.lines;
-                whole.columns.extend(more.into_iter().map(|column| Column { start: before + column.start, ..column }));
-                wrap.lines += 1;
-            }
-        }
-        wrap.width = (wrap.lines > 1).then_some(width);
-        wrap.pieces = wrap.lines;
-        (whole, wrap)
+        let max_lines = 1 + (1..look.len().min(MAX_HEADER_LINES)).take_while(|at| is_header_like(look.text(*at))).count();
+        let (header, lines) = terminal_header(look, max_lines, longest).unwrap_or_else(|| mail_header(first, look, max_lines, longest));
+        (header, Self { lines, width: (lines > 1).then_some(longest), longest })
     }
 
     /// Notes the length of a line.
-    pub(crate) fn sees(&mut self, text: &str) {
+    pub(crate) fn note_length(&mut self, text: &str) {
         self.longest = self.longest.max(length(text));
     }
 
@@ -83,31 +63,54 @@ impl Wrap {
         let is_mid_sentence = |word: &str| word.starts_with(|c: char| c.is_ascii_lowercase()) && !word.ends_with(':');
         let continues_sentence = || !look.text(1).contains("  ") && look.text(1).split(' ').next().is_some_and(is_mid_sentence);
         let width = self.width.unwrap_or(self.longest);
-        let full = text.len() >= NARROWEST && (length(text) >= width || length(text) + 1 == width && continues_sentence());
-        full && look.len() > 1 && !look.text(1).trim().is_empty()
+        let is_full = text.len() >= NARROWEST && (length(text) >= width || length(text) + 1 == width && continues_sentence());
+        is_full && look.len() > 1 && !look.text(1).trim().is_empty()
     }
+}
+
+/// A terminal wraps at a fixed width, even inside a word. Returns the longest header of known columns, and its number of lines.
+fn terminal_header(look: Lookahead<'_>, max_lines: usize, width: usize) -> Option<(Header, usize)> {
+    for lines in (2..=max_lines).rev() {
+        if let Some(joined) = header(&unwrap_lines(look, lines, Join::Hard(Some(width))))
+            && joined.columns.iter().all(|column| is_column(&column.name))
+        {
+            return Some((joined, lines));
+        }
+    }
+    None
+}
+
+/// A mail program wraps at a space. Returns the header with the columns of its further lines, and its number of lines.
+fn mail_header(mut header: Header, look: Lookahead<'_>, max_lines: usize, width: usize) -> (Header, usize) {
+    let mut lines = 1;
+    while lines < max_lines
+        && let Some(columns) = continued(look.text(lines))
+    {
+        header.columns.extend(columns.into_iter().map(|column| Column { start: width * lines + column.start, ..column }));
+        lines += 1;
+    }
+    (header, lines)
 }
 
 /// The row of an event with the output of `mount`, which older releases of kubectl print below it. `lines` is how many the row has.
 pub(crate) fn with_output<'l>(
-    row: Cow<'l, str>,
+    mut row: Cow<'l, str>,
     mut lines: usize,
     look: Lookahead<'l>,
     mut is_row: impl FnMut(&str) -> bool,
 ) -> (Cow<'l, str>, usize) {
-    let mut whole = row;
     while let Some(next) = (lines..look.len()).find(|at| !look.text(*at).trim().is_empty()) {
         let text = look.text(next);
         // Some pages double the line breaks.
-        let named = ["Mounting ", "Output:"].iter().any(|begin| text.starts_with(begin));
-        let near = next == lines && header(text).is_none() && !is_row(text);
-        if !(named || near) || !of_mount(&whole, text) {
+        let is_of_mount = ["Mounting ", "Output:"].iter().any(|begin| text.starts_with(begin));
+        let follows_row = next == lines && header(text).is_none() && !is_row(text);
+        if !(is_of_mount || follows_row) || !of_mount(&row, text) {
             break;
         }
-        whole = [whole.as_ref(), " ", text.trim()].concat().into();
+        row = [row.as_ref(), " ", text.trim()].concat().into();
         lines = next + 1;
     }
-    (whole, lines)
+    (row, lines)
 }
 
 /// Whether the second line ahead is the rest of the labels that end the first. A plain word might be prose, so it counts only if the
@@ -128,25 +131,30 @@ pub(super) fn labels_continue(columns: &[Column], look: Lookahead<'_>) -> bool {
 
 /// Joins wrapped lines.
 pub(crate) fn unwrap_lines(look: Lookahead<'_>, lines: usize, join: Join) -> Cow<'static, str> {
-    let mut whole = String::new();
-    let longest = || (0..look.len()).map(|at| length(look.text(at))).max().unwrap_or(0);
+    let mut joined = String::new();
     for at in 0..lines {
         let text = look.text(at);
         match join {
-            Join::Soft if at > 0 => whole.extend(["   ", text.trim()]),
-            Join::Soft => whole.push_str(text.trim_end()),
+            Join::Soft if at > 0 => joined.extend(["   ", text.trim()]),
+            Join::Soft => joined.push_str(text.trim_end()),
             Join::Hard(width) => {
-                whole.push_str(text);
+                joined.push_str(text);
                 // Trailing spaces are lost when a line is copied.
-                let missing = width
-                    .map_or_else(|| usize::from(length(text) + 1 == longest()), |width| (width * (at + 1)).saturating_sub(length(&whole)));
                 if at + 1 < lines {
-                    whole.extend(std::iter::repeat_n(' ', missing));
+                    let missing = match width {
+                        Some(width) => (width * (at + 1)).saturating_sub(length(&joined)),
+                        None => usize::from(length(text) + 1 == longest_line(look)),
+                    };
+                    joined.extend(std::iter::repeat_n(' ', missing));
                 }
             }
         }
     }
-    whole.into()
+    joined.into()
+}
+
+fn longest_line(look: Lookahead<'_>) -> usize {
+    (0..look.len()).map(|at| length(look.text(at))).max().unwrap_or(0)
 }
 
 fn length(text: &str) -> usize {

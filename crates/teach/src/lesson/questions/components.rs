@@ -110,8 +110,8 @@ const CAUSES: [&str; 11] = [
 pub(crate) fn cause(input: &Input<'_>) -> Option<Case> {
     use porthole_diagnose::result::finding::Confidence;
     let findings = &input.report.diagnosis.findings;
-    let sure = |it: &&porthole_diagnose::result::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
-    let incident = input.report.diagnosis.incidents.iter().find(sure)?;
+    let is_certain = |it: &&porthole_diagnose::result::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
+    let incident = input.report.diagnosis.incidents.iter().find(is_certain)?;
     let root = findings.get(incident.root).filter(|it| CAUSES.contains(&it.rule.as_str()))?;
     let first = root.evidence.iter().next()?;
     let case = Case::new().say("cause", root.title.clone()).show(first.span, first.note.clone());

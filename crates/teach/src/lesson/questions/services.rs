@@ -54,12 +54,12 @@ pub(crate) fn behind<'a>(input: &Input<'a>, service: &'a Other) -> Vec<&'a Pod> 
 pub(crate) fn leads_to(input: &Input<'_>) -> Option<Case> {
     let known: Vec<_> = services(input).into_iter().map(|it| (it, behind(input, it))).collect();
     let all = |pods: &[&Pod]| pods.iter().map(|it| workload_name(it).to_owned()).collect::<BTreeSet<_>>();
-    let sure = |(service, pods): &(&Other, Vec<&Pod>)| {
+    let is_certain = |(service, pods): &(&Other, Vec<&Pod>)| {
         all(pods).len() == 1
             && pods.iter().all(|it| it.is_ready() == Some(true) && !on_lost_node(input.cluster, it))
             && service.id.name != "kubernetes"
     };
-    let (service, pods) = input.pick(known.iter().filter(|it| sure(it)).collect())?;
+    let (service, pods) = input.pick(known.iter().filter(|it| is_certain(it)).collect())?;
     let pod = pods.first()?;
     let case = about(service).with("pod", &pod.id.name).show(*service.sightings.first()?, Phrase::untranslated(&service.id.name));
     let case = case.show(pod_line(pod), Phrase::untranslated(&pod.id.name));

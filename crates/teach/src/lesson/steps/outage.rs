@@ -71,8 +71,8 @@ fn also_lost(cluster: &Cluster, node: &str) -> Vec<PartId> {
 fn moment(it: &Moment) -> Covered {
     let with_time = |what: &Phrase| phrase!("{when}: {what}", "{when}：{what}", when = it.when(), what = what);
     let first = |text: &str, end: &str| text.split_once(end).map_or_else(|| text.to_owned(), |(first, _)| [first, end.trim_end()].concat());
-    let brief = Phrase { en: first(&it.what.en, ". "), zh: first(&it.what.zh, "。") };
-    Covered { text: with_time(&it.what), brief: with_time(&brief), evidence: Vec::new() }
+    let short_text = Phrase { en: first(&it.what.en, ". "), zh: first(&it.what.zh, "。") };
+    Covered { text: with_time(&it.what), short_text: with_time(&short_text), evidence: Vec::new() }
 }
 
 /// The most instructive node to lose: an etcd member if quorum has no margin, otherwise the node whose loss does most damage.

@@ -124,7 +124,7 @@ fn flags(report: &Report) -> Option<Step> {
     let plain = notes.iter().filter(|it| !good(it));
     step.covered = notes.iter().filter(good).chain(plain).take(MAX_ITEMS).map(flag).collect();
     // The class needs to see the settings before it can judge them.
-    let settings: Vec<&str> = step.covered.iter().map(|it| it.brief.en.as_str()).collect();
+    let settings: Vec<&str> = step.covered.iter().map(|it| it.short_text.en.as_str()).collect();
     step.screen.push(Phrase::untranslated(settings.join(" ")));
     let known = notes.iter().filter(|it| !look_up(&it.flag).is_empty());
     step.read_on.extend(known.take(2).map(|it| format!("kube-apiserver --{}", it.flag)));
@@ -135,7 +135,7 @@ fn flag(note: &FlagNote) -> Covered {
     let set = if note.value.is_empty() { format!("`--{}`", note.flag) } else { format!("`--{}={}`", note.flag, note.value) };
     let named = Phrase { en: format!("{set}: {}", note.meaning.en), zh: format!("{set}：{}", note.meaning.zh) };
     let text = joined(std::iter::once(&named).chain(&note.remark));
-    Covered { text, brief: Phrase::untranslated(set), evidence: note.evidence.iter().cloned().collect() }
+    Covered { text, short_text: Phrase::untranslated(set), evidence: note.evidence.iter().cloned().collect() }
 }
 
 /// Turns a homework question into a step for the whole class.
@@ -201,7 +201,7 @@ fn incident(report: &Report) -> Option<Step> {
     let root = findings.get(incident.root)?;
     let mut step = step("incident", Case::new(), lit(root.objects()))?;
     let title = sentence(&root.title);
-    step.covered.push(Covered { text: joined([&title, &root.why].into_iter()), brief: title, evidence: lines(root) });
+    step.covered.push(Covered { text: joined([&title, &root.why].into_iter()), short_text: title, evidence: lines(root) });
     for effect in incident.effects.iter().take(MAX_ITEMS) {
         let Some(finding) = findings.get(effect.finding) else { continue };
         step.covered.push(Covered::new(sentence(&finding.title), lines(finding)));
