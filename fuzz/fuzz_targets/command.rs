@@ -1,9 +1,8 @@
 #![no_main]
 
-use porthole_base::span::Span;
-use porthole_read::ingest::command::{Command, is_tool_command};
+use porthole_base::command_line::CommandLine;
+use porthole_read::ingest::command::is_tool_command;
 use porthole_read::parse::kube_context::KubeContext;
-use porthole_read::parse::kubectl_command::KubectlCommand;
 
 use libfuzzer_sys::fuzz_target;
 
@@ -12,7 +11,6 @@ fuzz_target!(|text: &str| {
     let mut context = KubeContext::default();
     for line in text.lines() {
         is_tool_command(line);
-        let command = Command::parse(line, Span::default());
-        context.add_selection(&mut KubectlCommand::parse(&command), &command);
+        context.add_selection(&mut CommandLine::parse(line), line);
     }
 });

@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
-use porthole_diagnose::command::read_back::is_read;
+use porthole_diagnose::command::Command;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_session::Session;
 
@@ -85,8 +85,11 @@ fn shape(command: &str) -> String {
 fn commonly_suggested_commands_have_sample_output() {
     let mut offered: BTreeMap<String, (usize, String)> = BTreeMap::new();
     for input in rule_inputs() {
-        let read: BTreeMap<String, String> =
-            commands(&input.diagnosis).into_iter().filter(|it| is_read(it)).map(|it| (shape(&it), it)).collect();
+        let read: BTreeMap<String, String> = commands(&input.diagnosis)
+            .into_iter()
+            .filter(|it| Command::parse(it).has_readable_output())
+            .map(|it| (shape(&it), it))
+            .collect();
         for (shape, command) in read {
             offered.entry(shape).or_insert((0, command)).0 += 1;
         }

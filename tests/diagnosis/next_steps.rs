@@ -67,7 +67,7 @@ fn after(pastes: &[&str]) -> Shown {
         .incidents
         .iter()
         .take(1)
-        .flat_map(|it| next_steps(&result.diagnosis, it, &|it| Outputs::new(&result.sources).was_run(it)));
+        .flat_map(|it| next_steps(&result.diagnosis, it, &|step| Outputs::new(&result.sources).was_run(&step.line())));
     Shown {
         next: steps.map(|step| step.command.clone()).collect(),
         outcomes: result.rounds.last().into_iter().flat_map(|round| &round.answers).map(|it| it.outcome).collect(),

@@ -32,7 +32,7 @@ fn quote(_: Span) -> Line {
 }
 
 fn step() -> Step {
-    Step { command: format!("kubectl get {HOSTILE}"), place: Place::Node(HOSTILE.to_owned()), purpose: phrase(), safe: false }
+    porthole_diagnose::command::Command::parse(&format!("kubectl delete {HOSTILE}")).step_at(Place::Node(HOSTILE.to_owned()), phrase())
 }
 
 fn finding(severity: Severity) -> Finding {

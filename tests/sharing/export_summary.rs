@@ -70,7 +70,7 @@ fn a_state_is_not_a_cause_and_an_answered_command_is_not_suggested() {
     assert!(!result.diagnosis.causes.contains(&incident.root));
     assert_eq!(impact(&result.diagnosis, incident), [], "a name alone is no impact");
     let first = next_steps(&result.diagnosis, incident, &|_| false)[0].command.clone();
-    let then = next_steps(&result.diagnosis, incident, &|command| command == first);
+    let then = next_steps(&result.diagnosis, incident, &|step| step.command == first);
     assert!(then.iter().all(|it| it.command != first) && !then.is_empty());
 }
 

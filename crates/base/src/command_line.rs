@@ -1,11 +1,13 @@
-//! What the user typed. This is the only parser for it, so that no spelling of a command changes an answer.
+//! The meaning of a command, typed or suggested. This is the only parser for it, so that no spelling of a command changes an answer.
 //!
 //! `sudo k3s kubectl -nshop get po -lapp=web` and `k get po --selector app=web --namespace=shop` have the same verb, operands and options.
 
 pub mod clients;
 pub mod effects;
 pub mod options;
+mod output;
 pub mod switch;
+mod target;
 
 use std::borrow::Cow;
 
@@ -24,6 +26,7 @@ const SSH_OPTIONS: [&str; 6] = ["-i", "-p", "-l", "-o", "-F", "-J"];
 const MAX_LEADING_WORDS: usize = 16;
 
 /// One command with the pipes that follow it. The default stands for a command that is not visible.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the command")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CommandLine {
     /// The first program on the line, after wrappers such as `sudo`: `k3s`, `ssh`, `k`.
@@ -52,6 +55,21 @@ pub struct CommandLine {
     pub has_sudo: bool,
     /// The error with which kubectl would refuse the options.
     pub usage_error: Option<String>,
+    /// The program, its verb and its operands in one spelling, with kinds in the plural.
+    pub arguments: Vec<String>,
+    /// Whether the launcher is known to print something other than kubectl output.
+    pub is_foreign: bool,
+    /// Resources, by their plural names: `["pods", "services"]`.
+    pub resources: Vec<String>,
+    /// The names of objects.
+    pub names: Vec<String>,
+    pub container: Option<String>,
+    /// This field and the next two also take what earlier commands have selected.
+    pub namespace: Option<String>,
+    /// The context, kubeconfig or server.
+    pub context: Option<String>,
+    /// The flags that select cluster and user, with their values as typed.
+    pub access: Vec<(String, String)>,
 }
 
 impl CommandLine {
@@ -59,6 +77,11 @@ impl CommandLine {
     pub fn parse(line: &str) -> Self {
         let (words, pipes) = shell::pipeline(main_command(line));
         Self::from_words(&words, pipes)
+    }
+
+    /// Each command of a line: `ls; df -h` has two.
+    pub fn parse_all(line: &str) -> Vec<Self> {
+        shell::commands(line).into_iter().map(Self::parse).collect()
     }
 
     /// Parses a command that has been split into words.
@@ -78,6 +101,8 @@ impl CommandLine {
         } else {
             command.read_call(rest);
         }
+        command.read_target();
+        command.normalise_arguments();
         command
     }
 

@@ -246,3 +246,12 @@ impl fmt::Display for Kind {
         f.write_str(self.name())
     }
 }
+
+/// The plural name of a resource, from any of its names: `po`, `pod`, `deployment.apps`.
+pub fn plural(name: &str) -> String {
+    match Kind::parse(name) {
+        // Keep unknown names as typed.
+        Kind::Other(_) => name.to_owned(),
+        kind => kind.plural().to_owned(),
+    }
+}

@@ -211,6 +211,18 @@ mod tests {
     }
 
     #[test]
+    fn a_pipeline_ends_at_a_redirection_or_a_comment() {
+        for (command, words, pipes) in [
+            ("get -l 'a in (b, c)' | grep \"a|b\" | head > out", vec!["get", "-l", "a in (b, c)"], vec!["grep \"a|b\"", "head > out"]),
+            ("get no > a.txt # all", vec!["get", "no"], vec![]),
+            ("get no # all", vec!["get", "no"], vec![]),
+        ] {
+            let parsed = pipeline(command);
+            assert!(parsed.0 == words && parsed.1 == pipes, "{command}: {parsed:?}");
+        }
+    }
+
+    #[test]
     fn find_unquoted_skips_quotes_and_escapes_but_not_apostrophes() {
         for (text, expected) in [
             ("a;b", Some(1)),

@@ -16,6 +16,16 @@ pub fn is_generated(part: &str, lengths: RangeInclusive<usize>) -> bool {
         && part.bytes().all(|it| matches!(it, b'b'..=b'z' | b'2' | b'4'..=b'9') && !matches!(it, b'e' | b'i' | b'o' | b'u' | b'y'))
 }
 
+/// Whether a text can be the name of a pod, node or namespace: a DNS subdomain (RFC 1123). Names end up in commands that people copy, so
+/// the check is strict.
+pub fn is_name(text: &str) -> bool {
+    let alphanumeric = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
+    text.len() <= 253
+        && text.starts_with(alphanumeric)
+        && text.ends_with(alphanumeric)
+        && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
+}
+
 /// Like `rsplit_once('-')`, which is several times slower for short names. The name of every pod is split more than once.
 pub fn split_last_part(name: &str) -> Option<(&str, &str)> {
     let dash = name.bytes().rposition(|byte| byte == b'-')?;
@@ -158,5 +168,15 @@ mod tests {
         assert_eq!(shorten("FailedMount: no route to host", 30), "FailedMount: no route to host");
         assert_eq!(shorten("FailedMount: rpc error: code = Internal: no route to host", 24), "FailedMo … no route to host");
         assert_eq!(shorten("节点节点节点节点", 6), "节 … 点");
+    }
+
+    #[test]
+    fn names() {
+        for name in ["web-1", "ip-10-0-0-1.ec2.internal", "a"] {
+            assert!(is_name(name), "{name}");
+        }
+        for text in ["", "-a", "a-", "Web", "a;rm", "a b", "$(x)", "a`b`", "名"] {
+            assert!(!is_name(text), "{text}");
+        }
     }
 }

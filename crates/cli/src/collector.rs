@@ -10,13 +10,14 @@ use std::collections::BTreeSet;
 
 use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
+use porthole_base::strings::is_name;
 use porthole_session::collect::chain::relatives;
 use porthole_session::collect::follow_up::follow_ups;
 use porthole_session::collect::logs::{
     MAX_SAMPLED_WORKLOADS, agent_logs, controller_logs, has_routes, lines_about_routes, longer_logs, unread_logs,
 };
 use porthole_session::collect::query::{Namespaces, Query};
-use porthole_session::collect::resources::{Resource, is_name};
+use porthole_session::collect::resources::Resource;
 use porthole_session::collect::table::table_of;
 use porthole_session::collect::transcript::{Transcript, command_line};
 use porthole_session::report::Report;

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use anstream::ColorChoice;
 use porthole_base::i18n::{Phrase, Text};
+use porthole_base::strings::is_name;
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Severity;
@@ -12,7 +13,6 @@ use porthole_export::compose::assistant::MIN_ASSISTANT_SIZE;
 use porthole_layout::request::Picture;
 use porthole_model::quantity::milli;
 use porthole_redact::aliases::HideOptions;
-use porthole_session::collect::resources::is_name;
 use porthole_share::outgoing::contents::Scope;
 use porthole_share::page_url::page_url;
 

@@ -1,7 +1,7 @@
-//! A command line as a value: calls of programs, joined by pipes and separators. Every question about a command is a method of it.
+//! The shell syntax of a command: calls of programs, joined by pipes and separators. [`Command::line`] gives its meaning.
 //!
 //! [`command!`] builds one from literal words and typed [`Argument`]s. [`Command::parse`] reads one, and [`Command::render`] writes it.
-//! The two are inverse, so the text in a [`Step`], which is public and goes to the page, carries a command without loss.
+//! The two are inverse.
 
 mod access;
 mod argument;
@@ -11,13 +11,14 @@ mod dialect;
 mod distribution;
 mod effect;
 mod harm;
+mod meaning;
 pub(crate) mod patch;
-pub mod read_back;
-mod request;
+mod read_back;
 mod shell;
 pub mod shell_quote;
 
 use std::fmt;
+use std::sync::Arc;
 
 use porthole_base::command_line::CommandLine;
 use porthole_base::i18n::Phrase;
@@ -29,7 +30,6 @@ use serde::{Deserialize, Serialize};
 pub(crate) use self::argument::FilePath;
 pub use self::argument::{Argument, namespace_flag};
 pub(crate) use self::call::{Call, Program};
-pub use self::request::Request;
 use crate::result::finding::{Place, Step};
 use crate::wording::{Worded, Wording};
 
@@ -132,7 +132,7 @@ impl Command {
     }
 
     pub fn step_at(&self, place: Place, purpose: Phrase) -> Step {
-        Step { command: self.render(), place, purpose, safe: !self.is_mutating() }
+        Step { command: self.render(), place, purpose, safe: !self.is_mutating(), parsed: Arc::new(self.clone()) }
     }
 
     /// The call that the line begins with.
@@ -178,7 +178,7 @@ impl Suggestion {
     /// For a step that cannot be left out. If its command is unsafe, only the program and verb remain.
     pub(crate) fn fitted_or_outlined(&self, cluster: &Cluster) -> Step {
         let (step, command, is_safe) = self.fit(cluster, None);
-        if is_safe { step } else { Step { command: command.outline(), ..step } }
+        if is_safe { step } else { Step { safe: step.safe, ..Command::parse(&command.outline()).step_at(step.place, step.purpose) } }
     }
 
     /// The step, its command, and whether that may be suggested.
@@ -210,17 +210,21 @@ pub fn fit_all(cluster: &Cluster, steps: &mut Vec<Step>) {
     *steps = steps.iter().filter_map(|step| step.suggestion().fitted(cluster, None)).collect();
 }
 
-/// A [`Step`] holds its command only as text, so the command is read from that.
 impl Step {
     #[doc(hidden)]
-    pub fn suggestion(&self) -> Suggestion {
-        Command::parse(&self.command).suggest_at(self.place.clone(), self.purpose.wording())
+    pub fn parsed(&self) -> &Command {
+        &self.parsed
     }
 
-    /// Its command as if the user had typed it, to compare it with those in the input.
+    /// The meaning of its command.
     #[doc(hidden)]
-    pub fn as_typed(&self) -> CommandLine {
-        CommandLine::parse(&self.command)
+    pub fn line(&self) -> CommandLine {
+        self.parsed.line()
+    }
+
+    #[doc(hidden)]
+    pub fn suggestion(&self) -> Suggestion {
+        self.parsed.suggest_at(self.place.clone(), self.purpose.wording())
     }
 }
 

@@ -325,7 +325,7 @@ impl Composer<'_> {
             .filter(|step| {
                 seen.insert((&step.place, &step.command))
                     && !self.outputs.has_output_of(diagnosis, step)
-                    && !self.search.is_futile(&step.command)
+                    && !self.search.is_futile(&step.line())
             })
             .collect()
     }

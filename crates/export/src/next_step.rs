@@ -107,7 +107,7 @@ impl<'a, 'o> Case<'a, 'o> {
             (_, Some(step)) if is_bare => NextStep::Run(step),
             _ if root.reported().is_some() => self.find_application(),
             // A manifest has no state to check, but the API server can test it.
-            (_, Some(step)) if check == NextStep::None && step.as_typed().is_dry_run() => NextStep::Check(std::slice::from_ref(step)),
+            (_, Some(step)) if check == NextStep::None && step.line().is_dry_run() => NextStep::Check(std::slice::from_ref(step)),
             _ if check == NextStep::None && root.essentials().is_some_and(|own| own.needs_own_command) => NextStep::Repeat,
             // Without a cause, there is no repair to check.
             _ if root.essentials().is_some_and(|own| own.names_no_cause) => NextStep::None,
@@ -117,11 +117,7 @@ impl<'a, 'o> Case<'a, 'o> {
 
     /// All commands of an incident that are still worth running.
     pub fn open_steps(&self, incident: &'a Incident) -> Vec<&'a Step> {
-        if self.is_confirmed(incident) {
-            Vec::new()
-        } else {
-            glance::next_steps(self.diagnosis, incident, &|command| self.is_done(command))
-        }
+        if self.is_confirmed(incident) { Vec::new() } else { glance::next_steps(self.diagnosis, incident, &|step| self.is_done(step)) }
     }
 
     fn without_incident(&self) -> NextStep<'a> {
@@ -192,29 +188,30 @@ impl<'a, 'o> Case<'a, 'o> {
     }
 
     fn first_open(&self, mut steps: impl Iterator<Item = &'a Step>) -> Option<&'a Step> {
-        steps.find(|step| !self.is_done(&step.command))
+        steps.find(|step| !self.is_done(step))
     }
 
-    fn is_done(&self, command: &str) -> bool {
-        let is_shown = self.outputs.is_redundant(command) && !self.search.adds_events(command);
-        is_shown || self.also_run.contains(&command) || self.search.is_futile(command)
+    fn is_done(&self, step: &Step) -> bool {
+        let line = step.line();
+        let is_shown = self.outputs.is_redundant(step) && !self.search.adds_events(&line);
+        is_shown || self.also_run.contains(&step.command.as_str()) || self.search.is_futile(&line)
     }
 
     /// A user who has seen the cause in an output needs the fix, not more commands.
     fn is_confirmed(&self, incident: &Incident) -> bool {
-        incident.settle.iter().any(|step| self.outputs.is_confirmed(&step.command))
+        incident.settle.iter().any(|step| self.outputs.is_confirmed(step))
     }
 }
 
 /// The gaps about the object that a headline doubts come first, and name it.
 fn names_object(step: &Step) -> bool {
-    let command = step.as_typed();
+    let command = step.line();
     matches!(command.verb.as_str(), "describe" | "logs") && !command.operands.is_empty()
 }
 
 /// The current usage of a pod does not show why it has failed.
 fn only_measures(root: &Finding, step: &Step) -> bool {
-    root.subject.kind == Kind::Pod && step.as_typed().verb == "top"
+    root.subject.kind == Kind::Pod && step.line().verb == "top"
 }
 
 fn is_proved(diagnosis: &Diagnosis, incident: &Incident, root: &Finding) -> bool {

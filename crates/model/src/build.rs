@@ -56,7 +56,7 @@ use std::rc::Rc;
 
 use porthole_base::kind::{Kind, is_foreign};
 use porthole_base::order::Map;
-use porthole_read::parse::cell::is_name;
+use porthole_base::strings::is_name;
 use porthole_read::parse::outline::{Field, find};
 use porthole_read::parse::record::{Described, Object, Row};
 use porthole_read::parse::unit_report::UnitReport;

@@ -3,7 +3,7 @@
 use porthole_base::command_line::clients::program;
 use porthole_base::command_line::{CommandLine, main_command};
 use porthole_base::shell_kind::Shell;
-use porthole_read::parse::cell::is_name;
+use porthole_base::strings::is_name;
 
 use crate::cluster::Cluster;
 use crate::failed_read::FailedRead;

@@ -1,6 +1,6 @@
 //! What Porthole records about a text that it has written, and the text itself cannot show. Most facts are one line of it.
 
-use porthole_read::parse::cell::is_name;
+use porthole_base::strings::is_name;
 use porthole_read::parse::message::REMARK;
 
 use crate::unjudged::UnjudgedKind;

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
+use porthole_base::strings::is_name;
 use porthole_catalogue::level::Level;
-use porthole_read::parse::cell::is_name;
 
 use crate::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::event::Event;

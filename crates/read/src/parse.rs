@@ -15,7 +15,6 @@ pub mod formats;
 pub mod inner_table;
 pub mod issue;
 pub mod kube_context;
-pub mod kubectl_command;
 pub mod log;
 pub mod message;
 pub mod objects;

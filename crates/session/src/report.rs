@@ -214,7 +214,9 @@ mod tests {
 
     #[test]
     fn a_command_is_answered_however_it_was_typed() {
-        let answered = |sources: &[SourceReport], command| outputs::Outputs::new(sources).was_run(command);
+        let answered = |sources: &[SourceReport], command| {
+            outputs::Outputs::new(sources).was_run(&porthole_base::command_line::CommandLine::parse(command))
+        };
         let suggested = "kubectl logs -n shop cart-1 --previous --tail=50";
         for (command, is) in [
             ("kubectl logs -n shop cart-1 --previous --tail=50", true),

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
+use porthole_base::strings::is_name;
 use porthole_diagnose::result::finding::Finding;
 use porthole_model::application::is_system_namespace;
 use porthole_model::cluster::Cluster;
@@ -12,7 +13,6 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::products;
 use porthole_model::spec::Node;
-use porthole_read::parse::cell::is_name;
 use porthole_redact::aliases::{Aliases, HideOptions, Names};
 use porthole_session::report::Report;
 

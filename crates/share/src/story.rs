@@ -63,7 +63,7 @@ pub(super) fn whole(report: &Report) -> Vec<String> {
         }
         for incident in &diagnosis.incidents {
             all.extend([&incident.hit, &incident.still_works, &incident.at_risk].into_iter().flatten().map(|sentence| sentence.en.clone()));
-            let next = next_steps(diagnosis, incident, &|command| outputs.is_redundant(command));
+            let next = next_steps(diagnosis, incident, &|step| outputs.is_redundant(step));
             all.extend(next.into_iter().map(|step| step.command.clone()));
         }
         all.extend(diagnosis.unexplained.iter().map(|error| format!("{} {}", error.count, error.message)));

@@ -2,7 +2,6 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
-use porthole_diagnose::command::read_back::is_read;
 use porthole_diagnose::result::finding::Step;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
@@ -22,7 +21,7 @@ const NO_OUTPUT: Text = text!("It printed nothing", "没有任何输出");
 
 /// The field, and the question if there is one.
 pub(crate) fn reply(app: &App, step: &Step) -> Html {
-    let question = answer_strings::question(&step.command).filter(|_| step.safe && !is_read(&step.command));
+    let question = answer_strings::question(&step.command).filter(|_| step.safe && !step.parsed().has_readable_output());
     html! {
         <>
             { field(app, &step.command) }
@@ -43,7 +42,7 @@ fn hints(app: &App, step: &Step) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let is_long =
         analysis.summary.search.by_namespace.values().any(|survey| survey.logs.iter().chain(&survey.objects).any(|own| own == step));
-    let is_log = step.as_typed().verb == "logs";
+    let is_log = step.line().verb == "logs";
     html! {
         if is_long || is_log {
             <p class="reply-hint soft">

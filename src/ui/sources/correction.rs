@@ -1,10 +1,10 @@
 //! The form that overrides a block's kind, namespace, time and cluster, or ignores the block. Each change starts an analysis.
 
 use porthole_base::i18n::Text;
+use porthole_base::kind::plural;
+use porthole_base::strings::is_name;
 use porthole_base::time::Stamp;
-use porthole_read::parse::cell::is_name;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
-use porthole_read::parse::kubectl_command::plural;
 use porthole_session::report::BlockReport;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,6 +1,9 @@
 //! Examines an input before it joins a diagnosis: whether it is usable, and which suggested command it answers if it shows none.
 
+use std::collections::BTreeSet;
+
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::command::Command;
 use porthole_diagnose::result::finding::Step;
 use porthole_diagnose::views::search::Search;
 use porthole_export::next_step::{Case, NextStep};
@@ -50,9 +53,10 @@ pub(super) fn examine(session: &Session, report: &Report, name: &str, origin: Bo
         let bare: String = text.split_inclusive('\n').take_while(|line| prompted(line.trim_end()).is_none()).collect();
         has_prompt = bare.len() < text.len();
         let output = BareOutput::new(&bare, &whole, report);
-        let chosen = screen.chosen.as_deref().filter(|command| output.fits(command, true));
-        let suggested = suggested_commands(report, screen).into_iter().filter(|command| Some(command.as_str()) != chosen);
-        commands.extend(chosen.map(str::to_owned).into_iter().chain(suggested.filter(|command| output.fits(command, false))));
+        let chosen = screen.chosen.as_deref().filter(|command| output.fits(&Command::parse(command), true));
+        let suggested = suggested_commands(report, screen).into_iter().filter(|step| Some(step.command.as_str()) != chosen);
+        commands.extend(chosen.map(str::to_owned));
+        commands.extend(suggested.filter(|step| output.fits(step.parsed(), false)).map(|step| step.command));
     }
     let problem = whole.sources.iter().find_map(|source| source.problem.clone());
     match problem.filter(|_| commands.is_empty() && !has_prompt && !whole.understood()) {
@@ -62,7 +66,7 @@ pub(super) fn examine(session: &Session, report: &Report, name: &str, origin: Bo
 }
 
 /// The commands that the page offers, each once. Those of the open incident come first.
-pub fn suggested_commands(report: &Report, screen: &Screen) -> Vec<String> {
+pub fn suggested_commands(report: &Report, screen: &Screen) -> Vec<Step> {
     let diagnosis = &report.diagnosis;
     let (search, outputs) = (Search::new(&report.cluster, diagnosis), Outputs::new(&report.sources));
     let mut case = Case::new(diagnosis, &search, &outputs);
@@ -82,11 +86,6 @@ pub fn suggested_commands(report: &Report, screen: &Screen) -> Vec<String> {
     }
     steps.extend(diagnosis.past_incidents().flat_map(|(note, _)| &note.next).chain(&diagnosis.check));
     steps.extend(diagnosis.not_judged.iter().map(|gap| &gap.step));
-    let mut commands: Vec<String> = Vec::new();
-    for step in steps.into_iter().filter(|step| step.safe) {
-        if !commands.contains(&step.command) {
-            commands.push(step.command.clone());
-        }
-    }
-    commands
+    let mut seen = BTreeSet::new();
+    steps.into_iter().filter(|step| step.safe && seen.insert(&step.command)).cloned().collect()
 }

@@ -9,7 +9,6 @@ use porthole_model::cluster::Cluster;
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::{ObjectRef, is_placeholder};
 use porthole_model::spec::Form;
-use porthole_read::parse::kubectl_command::KubectlCommand;
 use porthole_session::report::{BlockReport, Report};
 
 /// The formats in which kubectl prints a cluster and its objects.
@@ -33,33 +32,32 @@ impl<'a> BareOutput<'a> {
     }
 
     /// The user's choice of a command is enough where the output cannot show that it belongs to that command.
-    pub(super) fn fits(&self, command: &str, is_chosen: bool) -> bool {
-        if self.blocks.iter().all(|block| block.is_prose()) || !Command::parse(command).is_known() {
+    pub(super) fn fits(&self, command: &Command, is_chosen: bool) -> bool {
+        if self.blocks.iter().all(|block| block.is_prose()) || !command.is_known() {
             return false;
         }
-        let line = CommandLine::parse(command);
-        let asked = KubectlCommand::new(&line);
+        let line = command.line();
         // Any program may begin a line with `Error: `.
         if self.blocks.iter().all(|block| block.is_error()) && !self.text.starts_with("Error: ") {
-            let names_namespace = asked.namespace.as_ref().is_some_and(|name| self.text.contains(name));
-            return line.is_kubectl() && (is_chosen || if asked.names.is_empty() { names_namespace } else { self.has_names(&asked) });
+            let names_namespace = line.namespace.as_ref().is_some_and(|name| self.text.contains(name));
+            return line.is_kubectl() && (is_chosen || if line.names.is_empty() { names_namespace } else { self.has_names(&line) });
         }
         let is_of_node = self.own.logs.iter().any(|log| log.is_of_node_service()) || !self.own.observations.units.is_empty();
-        let has_form = match (line.program.as_str(), asked.verb.as_str()) {
+        let has_form = match (line.program.as_str(), line.verb.as_str()) {
             (_, "logs") => {
                 self.is_free_text() && !is_of_node && self.text.lines().any(|own| own.starts_with("[pod/")) == line.has("prefix")
             }
             (_, "describe") => {
-                self.is_all(&["describe"]) && self.has_kinds(&asked) && (!self.text.contains("Name:") || self.has_names(&asked))
+                self.is_all(&["describe"]) && self.has_kinds(&line) && (!self.text.contains("Name:") || self.has_names(&line))
             }
-            (_, "top") => self.is_all(&["top"]) && self.has_kinds(&asked),
+            (_, "top") => self.is_all(&["top"]) && self.has_kinds(&line),
             (_, "events") => self.is_all(&["events"]),
-            (_, "get") if !asked.values && !line.has("raw") => {
-                self.is_list(&asked, &line) || is_chosen && asked.filtered && self.is_unread()
+            (_, "get") if !line.prints_values() && !line.has("raw") => {
+                self.is_list(&line) || is_chosen && line.is_filtered() && self.is_unread()
             }
             (_, "get" | "exec" | "run" | "debug") => is_chosen && self.is_free_text(),
             // kubectl names the objects that it has changed or waited for.
-            _ if line.is_kubectl() && !line.is_read() || asked.verb == "rollout" => {
+            _ if line.is_kubectl() && !line.is_read() || line.verb == "rollout" => {
                 let mut names = line.operands.iter().filter_map(|operand| operand.rsplit('/').next());
                 let is_named = |name: &str| self.text.contains(&format!("/{name} ")) || self.text.contains(&format!("\"{name}\""));
                 is_chosen && names.any(is_named)
@@ -67,7 +65,7 @@ impl<'a> BareOutput<'a> {
             ("journalctl" | "systemctl", _) => self.is_free_text() && (is_chosen || is_of_node),
             _ => is_chosen && !self.has_any(&FORMS_OF_OBJECTS),
         };
-        has_form && self.is_in_namespace(&asked, is_chosen)
+        has_form && self.is_in_namespace(&line, is_chosen)
     }
 
     /// Whether it has some of these formats, and no others that are recognised.
@@ -90,38 +88,38 @@ impl<'a> BareOutput<'a> {
         !self.has_any(&FORMS_OF_OBJECTS) || self.has_any(&["log"]) && !shows_objects
     }
 
-    fn has_names(&self, asked: &KubectlCommand) -> bool {
-        let names = asked.names.iter().filter_map(|name| name.rsplit('/').next());
+    fn has_names(&self, line: &CommandLine) -> bool {
+        let names = line.names.iter().filter_map(|name| name.rsplit('/').next());
         names.filter(|name| !is_placeholder(name)).all(|name| self.text.contains(name))
     }
 
-    fn has_kinds(&self, asked: &KubectlCommand) -> bool {
-        let is_asked = |resource: &String| asked.resources.iter().any(|own| own == "all" || Kind::parse(own) == Kind::parse(resource));
+    fn has_kinds(&self, line: &CommandLine) -> bool {
+        let is_asked = |resource: &String| line.resources.iter().any(|own| own == "all" || Kind::parse(own) == Kind::parse(resource));
         self.blocks.iter().filter(|block| block.format != "unknown").filter_map(|block| block.resource.as_ref()).all(is_asked)
     }
 
-    fn is_list(&self, asked: &KubectlCommand, line: &CommandLine) -> bool {
+    fn is_list(&self, line: &CommandLine) -> bool {
         if matches!(line.option("output"), Some("yaml" | "json")) {
             let kinds = self.own.pods.keys().chain(self.own.others.keys()).map(|id| &id.kind);
-            let is_asked = |kind: &Kind| asked.resources.iter().any(|own| own == "all" || Kind::parse(own) == *kind);
+            let is_asked = |kind: &Kind| line.resources.iter().any(|own| own == "all" || Kind::parse(own) == *kind);
             let is_live = self.own.graph.specs().iter().all(|spec| spec.form != Form::Manifest);
-            return self.is_all(&["objects"]) && is_live && kinds.into_iter().all(is_asked) && self.has_names(asked);
+            return self.is_all(&["objects"]) && is_live && kinds.into_iter().all(is_asked) && self.has_names(line);
         }
         // kubectl prints `pod/web-1` if it was asked for several kinds.
         let first_row = self.text.lines().find(|row| !row.trim().is_empty() && !row.starts_with(char::is_uppercase)).unwrap_or_default();
-        let has_prefix = first_row.split_whitespace().nth(usize::from(asked.all_namespaces)).is_some_and(|name| name.contains('/'));
+        let has_prefix = first_row.split_whitespace().nth(usize::from(line.has_all_namespaces())).is_some_and(|name| name.contains('/'));
         let is_namespaced = |block: &&&BlockReport| block.resource.as_ref().is_none_or(|own| Kind::parse(own).namespaced() != Some(false));
         let mut tables = self.blocks.iter().filter(|block| block.format != "unknown").filter(is_namespaced);
         self.is_all(&["table", "events"])
-            && self.has_kinds(asked)
-            && self.has_names(asked)
-            && (self.has_any(&["events"]) || has_prefix == asked.resource().is_none())
-            && tables.all(|table| (table.namespace.as_deref() == Some("*")) == asked.all_namespaces)
+            && self.has_kinds(line)
+            && self.has_names(line)
+            && (self.has_any(&["events"]) || has_prefix == line.resource().is_none())
+            && tables.all(|table| (table.namespace.as_deref() == Some("*")) == line.has_all_namespaces())
     }
 
     /// Whether its objects belong to the namespace of a command, by what it prints or by where the earlier inputs show them.
-    fn is_in_namespace(&self, asked: &KubectlCommand, is_chosen: bool) -> bool {
-        let Some(wanted) = asked.namespace.as_deref() else { return true };
+    fn is_in_namespace(&self, line: &CommandLine, is_chosen: bool) -> bool {
+        let Some(wanted) = line.namespace.as_deref() else { return true };
         let printed = self.own.namespaces();
         if !printed.is_empty() {
             return printed.contains(wanted);

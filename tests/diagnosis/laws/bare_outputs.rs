@@ -34,8 +34,10 @@ fn the_output_of_a_suggested_command_needs_no_command_line() {
         let root = &report.diagnosis.findings[report.diagnosis.incidents.first()?.root];
         let pods = report.cluster.pods.keys().filter(|id| id.namespace == root.subject.namespace && id.name != "POD");
         let pods: Vec<&str> = pods.map(|id| id.name.as_str()).collect();
-        let command =
-            suggested_commands(&report, &Screen::default()).into_iter().find(|command| command.split(' ').nth(1) == Some(verb))?;
+        let command = suggested_commands(&report, &Screen::default())
+            .into_iter()
+            .map(|step| step.command)
+            .find(|command| command.split(' ').nth(1) == Some(verb))?;
         let output = output_of(&command, &pods, &sample)?;
         tried.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
         let (mut typed, mut bare) = (share::worker(text), share::worker(text));

@@ -43,7 +43,7 @@ pub(super) fn fit(input: &Input<'_>, candidate: &mut Candidate) {
     let (check, alternatives) = case.checks(&open);
     (candidate.why, candidate.fix) = (why, fix);
     if let Some(check) =
-        check.filter(|check| candidate.next.iter().all(|step| !check.command.request().was_run_as(&step.command.request())))
+        check.filter(|check| candidate.next.iter().all(|step| !check.command.first_call_line().was_run_as(&step.command.first_call_line())))
     {
         // The short answer has one command. Without an object to examine, that should test the likeliest cause.
         let is_first =

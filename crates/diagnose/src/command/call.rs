@@ -26,7 +26,7 @@ pub(crate) struct Call {
     pub(super) words: Vec<Word>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct Word {
     /// The blanks and operators between the previous word and this one.
     pub before: String,
@@ -37,9 +37,10 @@ pub(super) struct Word {
     pub role: Role,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Role {
     /// The program or one of its arguments.
+    #[default]
     Argument,
     /// A file that is read from.
     Read,
@@ -81,11 +82,6 @@ impl Call {
     /// All its words, without quotes.
     pub(crate) fn texts(&self) -> impl Iterator<Item = &str> {
         self.words.iter().map(|word| word.text.as_str())
-    }
-
-    /// As it is written, without the operator before it.
-    pub(super) fn spelling(&self) -> String {
-        self.words.iter().map(|word| word.spelling.as_str()).collect::<Vec<_>>().join(" ")
     }
 
     /// The word after an option.

@@ -22,10 +22,11 @@ const READ: &[&str] = &[
 /// Words that make these commands print something else: single values, or a selection that only a person can assess.
 const UNREAD: &[&str] = &["jsonpath", "custom-columns", "--raw", "--list-boots", "--show-labels", "webhookconfigurations"];
 
-/// Whether Porthole can evaluate every output that the command may print.
-pub fn is_read(command: &str) -> bool {
-    let command = Command::parse(command);
-    command.first().is_some() && command.statements().all(is_statement_read)
+impl Command {
+    /// Whether Porthole can evaluate every output that it may print.
+    pub fn has_readable_output(&self) -> bool {
+        self.first().is_some() && self.statements().all(is_statement_read)
+    }
 }
 
 fn is_statement_read(calls: &[Call]) -> bool {

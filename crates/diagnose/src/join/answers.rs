@@ -3,7 +3,6 @@
 use porthole_model::identity::{Basis, is_same_host, node_of_host};
 use porthole_model::object_ref::NODE;
 
-use crate::command::Request;
 use crate::join::Edge;
 use crate::prelude::*;
 use crate::read::Input;
@@ -19,9 +18,9 @@ pub(super) fn edges(input: &Input<'_>, candidates: &[Candidate]) -> Vec<Edge> {
         // A journal names its host in every line.
         let of_line = node_of_host(input.cluster, Some(candidate.subject.name.as_str()));
         let host = node_of_host(input.cluster, origin.host.as_deref()).or(of_line);
-        let typed = Request::new(&origin.typed);
-        let is_answered =
-            |it: &&Question<'_>| it.command.request().was_run_as(&typed) && host.is_none_or(|host| is_same_host(host, it.node));
+        let is_answered = |it: &&Question<'_>| {
+            it.command.first_call_line().was_run_as(&origin.typed) && host.is_none_or(|host| is_same_host(host, it.node))
+        };
         let answered: Vec<&Question<'_>> = questions.iter().filter(is_answered).collect();
         // Without a host, an answer is ambiguous if the command was suggested for several nodes.
         if answered.iter().zip(answered.iter().skip(1)).any(|(one, next)| one.node != next.node) {

@@ -23,7 +23,7 @@ pub(crate) fn withdraw_outdated_changes(cluster: &Cluster, diagnosis: &mut Diagn
         let Some(root) = diagnosis.findings.get_mut(incident.root) else { continue };
         let last_proof = root.evidence.iter().map(|line| line.span).max().unwrap_or_default();
         let is_outdated = |command: &Command| command.is_mutating() && has_changed_target(cluster, &changes, command, last_proof);
-        let is_current = |step: &Step| !is_outdated(&step.suggestion().command);
+        let is_current = |step: &Step| !is_outdated(step.parsed());
         incident.settle.retain(is_current);
         root.next.retain(is_current);
         let has_outdated_fix = root.typed_fix().has_command(&is_outdated);
@@ -59,7 +59,7 @@ fn edits(change: &CommandLine, id: &ObjectRef) -> bool {
 }
 
 fn has_changed_target(cluster: &Cluster, changes: &[&Origin], command: &Command, last_proof: Span) -> bool {
-    let Some(id) = target(&command.as_typed()) else { return false };
+    let Some(id) = target(&command.line()) else { return false };
     // A later row of a table does not show the fields that the command relies on.
     let printed = cluster.graph.spec(&id).filter(|spec| spec.is_complete()).map_or(last_proof, |spec| spec.span);
     changes.iter().any(|change| change.start > printed && may_change(&change.typed, &id))

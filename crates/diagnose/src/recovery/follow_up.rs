@@ -124,7 +124,7 @@ fn recovered(title: &Phrase, was: &Finding, proof: &Evidence) -> Option<Answer> 
 /// Turns the user's yes or no about a suggested command into an answer. A no proposes the alternative cause at index `number`.
 pub fn answered_by_hand(
     before: &Diagnosis,
-    is_suggested: &dyn Fn(&str) -> bool,
+    is_suggested: &dyn Fn(&Step) -> bool,
     yes: bool,
     line: Evidence,
     number: usize,
@@ -140,7 +140,7 @@ pub fn answered_by_hand(
 }
 
 /// What the output of a suggested command has done to its incident, if it neither proves nor contradicts a finding.
-pub fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool, line: Evidence) -> Option<Answer> {
+pub fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: &dyn Fn(&Step) -> bool, line: Evidence) -> Option<Answer> {
     let (incident, _) = asked_by(before, is_suggested)?;
     let was = before.findings.get(incident.root)?;
     let same = |other: &&Incident| after.findings.get(other.root).is_some_and(|now| now.rule == was.rule && now.subject == was.subject);
@@ -152,11 +152,8 @@ pub fn acknowledged(before: &Diagnosis, after: &Diagnosis, is_suggested: &dyn Fn
 }
 
 /// The first incident that suggests a command, with that step.
-pub fn asked_by<'a>(diagnosis: &'a Diagnosis, is_suggested: &dyn Fn(&str) -> bool) -> Option<(&'a Incident, &'a Step)> {
-    diagnosis
-        .incidents
-        .iter()
-        .find_map(|incident| Some((incident, steps_of(diagnosis, incident).find(|step| is_suggested(&step.command))?)))
+pub fn asked_by<'a>(diagnosis: &'a Diagnosis, is_suggested: &dyn Fn(&Step) -> bool) -> Option<(&'a Incident, &'a Step)> {
+    diagnosis.incidents.iter().find_map(|incident| Some((incident, steps_of(diagnosis, incident).find(|step| is_suggested(step))?)))
 }
 
 /// The steps that settle an incident, then those of its findings.

@@ -111,7 +111,7 @@ fn add_possible_victims(incident: &mut Incident, root: &Finding, victims: &[&Fin
     );
     // A log shows the victim's own reason sooner than its description.
     let steps = || victims.iter().flat_map(|victim| &victim.next).filter(|step| step.safe);
-    if let Some(step) = steps().find(|step| step.as_typed().verb == "logs").or_else(|| steps().next()) {
+    if let Some(step) = steps().find(|step| step.line().verb == "logs").or_else(|| steps().next()) {
         let place = if root.evidence.is_conclusive() { 0 } else { incident.settle.len().min(1) };
         incident.settle.insert(place, step.clone());
     }

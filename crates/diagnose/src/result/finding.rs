@@ -1,5 +1,7 @@
 //! What a rule found, with its evidence.
 
+use std::sync::Arc;
+
 use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_catalogue::entries::entry;
@@ -7,6 +9,7 @@ use porthole_catalogue::schema::Tag;
 use porthole_model::object_ref::{NODE, ObjectRef};
 use serde::{Deserialize, Serialize};
 
+use crate::command::Command;
 use crate::recovery::PastIncident;
 use crate::result::edit::Edit;
 use crate::result::marks::{Essentials, Marks, Reported};
@@ -43,6 +46,7 @@ pub struct Evidence<Note = Phrase> {
 
 /// A command to run next.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Step {
     /// The command, with real names filled in.
     pub command: String,
@@ -52,6 +56,7 @@ pub struct Step {
     pub purpose: Phrase,
     /// Whether it only reads.
     pub safe: bool,
+    pub(crate) parsed: Arc<Command>,
 }
 
 /// Where a command is run.

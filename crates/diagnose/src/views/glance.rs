@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
@@ -18,7 +19,6 @@ use porthole_model::object_ref::{NODE, ObjectRef};
 use porthole_model::pod::{BACK_OFF_CAP_SECS, Pod};
 use porthole_model::query::pods::{on_lost_node, pod_status};
 
-use crate::command::Request;
 use crate::families::hanging;
 use crate::read::standing::RECENT_SECS;
 use crate::result::diagnosis::Diagnosis;
@@ -69,8 +69,8 @@ pub fn is_proved(diagnosis: &Diagnosis, incident: &Incident) -> bool {
 
 /// What to run next, without the commands that were answered: those that settle the incident, else those of its effects, else a wider
 /// search. Empty once the cause is certain and its own commands are answered, because the next step is then the fix.
-pub fn next_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident, answered: &dyn Fn(&str) -> bool) -> Vec<&'a Step> {
-    let is_open = |step: &&Step| !answered(&step.command) || was_run_on_other_node(diagnosis, step);
+pub fn next_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident, answered: &dyn Fn(&Step) -> bool) -> Vec<&'a Step> {
+    let is_open = |step: &&Step| !answered(step) || was_run_on_other_node(diagnosis, step);
     let open = |steps: &'a [Step]| Some(steps.iter().filter(is_open).collect::<Vec<_>>()).filter(|it| !it.is_empty());
     open(&incident.settle).or_else(|| further_steps(diagnosis, incident).find_map(open)).unwrap_or_default()
 }
@@ -87,8 +87,8 @@ pub(crate) fn further_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident
 /// Whether every prompt with the command of a step shows a different node from the one that the step names.
 pub fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool {
     let Place::Node(node) = &step.place else { return false };
-    let command = Request::new(&step.as_typed());
-    let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&Request::parse(typed))).peekable();
+    let command = step.line();
+    let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&CommandLine::parse(typed))).peekable();
     node != NODE && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
 }
 

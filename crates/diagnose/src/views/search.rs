@@ -19,7 +19,6 @@ use porthole_model::scope::Reach;
 use serde::{Deserialize, Serialize};
 
 use crate::advise::find_name;
-use crate::command::Request;
 use crate::families::survey::{applications, examined_application, is_among_objects, log_options, objects, recent_logs};
 use crate::prelude::*;
 use crate::render::missing_input::about_pod;
@@ -150,12 +149,12 @@ impl Search {
 
     /// After the logs of a namespace, one list of its objects replaces several commands for single ones.
     pub fn in_place_of(&self, step: &Step) -> Option<&Step> {
-        self.covering(&step.as_typed()).filter(|survey| survey.logs.is_none())?.objects.as_ref()
+        self.covering(&step.line()).filter(|survey| survey.logs.is_none())?.objects.as_ref()
     }
 
     /// Whether a step is about a namespace that the user has filtered out.
     pub fn is_filtered_out(&self, step: &Step) -> bool {
-        self.filter.as_deref().zip(step.as_typed().option("namespace")).is_some_and(|(own, other)| own != other)
+        self.filter.as_deref().zip(step.line().option("namespace")).is_some_and(|(own, other)| own != other)
     }
 
     fn note_failed_reads(&mut self, cluster: &Cluster) {
@@ -189,24 +188,22 @@ impl Search {
     }
 
     /// Whether a command describes a pod again, and this time with its events.
-    pub fn adds_events(&self, command: &str) -> bool {
-        let line = CommandLine::parse(command);
+    pub fn adds_events(&self, line: &CommandLine) -> bool {
         let is_wanted = |name: &String| self.without_events.contains(&ObjectRef::pod(line.option("namespace"), name));
         line.verb == "describe" && line.operands.last().is_some_and(is_wanted)
     }
 
     /// Whether a command would fail, or print nothing new.
-    pub fn is_futile(&self, command: &str) -> bool {
-        let line = CommandLine::parse(command);
+    pub fn is_futile(&self, line: &CommandLine) -> bool {
         if line.operands.iter().any(|name| self.gone_pods.contains_key(name))
-            || self.covering(&line).is_some_and(|survey| survey.is_complete)
+            || self.covering(line).is_some_and(|survey| survey.is_complete)
         {
             return true;
         }
         if let ("describe", [kind, name]) = (line.verb.as_str(), line.operands.as_slice()) {
             return Kind::parse(kind) == Kind::Pod && self.whole_pods.contains(&ObjectRef::pod(line.option("namespace"), name));
         }
-        let is_empty = || self.empty_logs.iter().any(|typed| Request::new(&line).was_run_as(&Request::parse(typed)));
+        let is_empty = || self.empty_logs.iter().any(|typed| line.was_run_as(&CommandLine::parse(typed)));
         line.verb == "logs" && (self.forbidden_logs.contains(line.option("namespace").unwrap_or_default()) || is_empty())
     }
 }

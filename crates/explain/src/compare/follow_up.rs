@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 
 use porthole_base::phrase;
 use porthole_base::span::{SourceId, Span};
-use porthole_diagnose::command::read_back::is_read;
 use porthole_diagnose::recovery::follow_up::{
     Answer, Round, acknowledged, answered_by_hand, asked_by, change_of_answer, follow_up, steps_of,
 };
 use porthole_diagnose::recovery::outcome::Outcome;
 use porthole_diagnose::result::diagnosis::Diagnosis;
-use porthole_diagnose::result::finding::Evidence;
+use porthole_diagnose::result::finding::{Evidence, Step};
 use porthole_model::cluster::Cluster;
 use porthole_model::failed_read::FailedRead;
 use porthole_model::object_ref::ObjectRef;
@@ -96,7 +95,7 @@ fn checked_output(previous: &Diagnosis, report: &Report, first_new: usize) -> Op
     }
     let line = first_output(&report.sources, first_new)?;
     let outputs = Outputs::new(new);
-    acknowledged(previous, &report.diagnosis, &|command| is_read(command) && outputs.was_run(command), line)
+    acknowledged(previous, &report.diagnosis, &|step| step.parsed().has_readable_output() && outputs.was_run(&step.line()), line)
 }
 
 /// The first lines of the source with this index.
@@ -114,7 +113,7 @@ fn typed_answer(previous: &Diagnosis, sources: &[SourceReport], first_new: usize
     let (line, last) = block.lines;
     let line = Evidence { span: Span { source, line, last, ..Span::default() }, note: phrase!("your answer", "你的回答") };
     let outputs = Outputs::new(new);
-    let is_answered = |command: &str| outputs.was_run(command);
+    let is_answered = |step: &Step| outputs.was_run(&step.line());
     let (incident, _) = asked_by(previous, &is_answered)?;
     let is_own_no =
         |answer: &&Answer| answer.outcome == Outcome::Unseen && steps_of(previous, incident).any(|step| step.purpose == answer.was);

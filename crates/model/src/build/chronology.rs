@@ -212,7 +212,7 @@ fn may_be_apart(one: &Part, other: &Part) -> bool {
     let hosts_differ = one.context.typed.target_host().zip(other.context.typed.target_host()).is_some_and(|(own, its)| own != its)
         || one.context.typed.remote != other.context.typed.remote;
     let is_same_question =
-        own.verb == "get" && (&own.verb, &own.resources, own.all_namespaces) == (&its.verb, &its.resources, its.all_namespaces);
+        own.verb == "get" && (&own.verb, &own.resources, own.has_all_namespaces()) == (&its.verb, &its.resources, its.has_all_namespaces());
     let namespaces_differ = one.context.namespace().unwrap_or("default") != other.context.namespace().unwrap_or("default");
     let aliases_differ = own.program != its.program && [one, other].iter().any(|part| part.context.typed.command.has_personal_alias);
     own.context != its.context || (own.context.is_none() && (hosts_differ || aliases_differ)) || (is_same_question && namespaces_differ)

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use porthole_base::command_line::CommandLine;
 use porthole_read::parse::correction::CorrectedFields;
 use porthole_read::parse::format::{Context, Typed};
-use porthole_read::parse::kubectl_command::KubectlCommand;
 use porthole_read::parse::unit_report::UnitReport;
 
 use crate::build::Builder;
@@ -29,7 +29,7 @@ pub struct Detached {
 
 /// The context of a part. Values that it shares with the previous part are left out, and are shared again afterwards.
 struct ContextChange {
-    command: Option<Box<KubectlCommand>>,
+    command: Option<Box<CommandLine>>,
     path: Option<String>,
     typed: Option<Typed>,
     correction: Option<Box<CorrectedFields>>,

@@ -122,7 +122,7 @@ impl<'a> Group<'a> {
         let is_read =
             command.is_kubectl() && matches!(command.verb.as_str(), "get" | "describe" | "top" | "events") && !command.has("filename");
         let is_namespaced = context.asked.resources.iter().all(|resource| Kind::parse(resource).namespaced() != Some(false));
-        (is_read && is_namespaced && context.namespace().is_none() && !context.asked.all_namespaces)
+        (is_read && is_namespaced && context.namespace().is_none() && !context.asked.has_all_namespaces())
             .then_some(Self::Typed(context.asked.context.as_deref()))
     }
 }

@@ -7,7 +7,6 @@ use porthole_base::span::{Seen, SourceId, Span};
 use porthole_base::time::Stamp;
 use porthole_base::tree::Value;
 use porthole_read::parse::format::Context;
-use porthole_read::parse::kubectl_command::KubectlCommand;
 use porthole_read::parse::objects::of_path::is_of_dump;
 use porthole_read::parse::record::Object;
 
@@ -116,11 +115,6 @@ impl Part {
         }
     }
 
-    /// What its command asks for, whichever client ran it.
-    pub(crate) fn question(&self) -> KubectlCommand {
-        KubectlCommand { program: self.context.typed.command.program.clone(), ..KubectlCommand::clone(&self.context.asked) }
-    }
-
     /// Whether both are pieces of the output of one command.
     pub(crate) fn is_of_same_run(&self, other: &Self) -> bool {
         !self.context.typed.text.is_empty()
@@ -128,7 +122,7 @@ impl Part {
     }
 
     pub(crate) fn has_command_of(&self, other: &Self) -> bool {
-        self.context.command_seen && other.context.command_seen && self.question() == other.question()
+        self.context.command_seen && other.context.command_seen && self.context.asked.has_target_of(&other.context.asked)
     }
 
     /// What follows `kubectl logs` in its command.
@@ -200,7 +194,7 @@ impl Parts {
         }
         for Part { context, first, is_of_dump: is_dumped, .. } in &mut self.all {
             let is_saved = context.typed.text.is_empty() && with_nodes.contains(&first.source) && with_rest.contains(&first.source);
-            *is_dumped = is_saved || context.asked.dump || is_of_dump(&context.path);
+            *is_dumped = is_saved || context.asked.is_dump() || is_of_dump(&context.path);
         }
     }
 

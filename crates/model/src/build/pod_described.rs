@@ -3,8 +3,8 @@
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::Seen;
+use porthole_base::strings::is_name;
 use porthole_base::time::Stamp;
-use porthole_read::parse::cell::is_name;
 use porthole_read::parse::outline::{Field, find};
 use porthole_read::parse::record::Described;
 

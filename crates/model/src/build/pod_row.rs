@@ -1,8 +1,9 @@
 //! A row of `kubectl get pods` → pod.
 
 use porthole_base::span::Seen;
+use porthole_base::strings::is_name;
 use porthole_base::time::parse_age;
-use porthole_read::parse::cell::{is_name, ratio, restarts};
+use porthole_read::parse::cell::{ratio, restarts};
 use porthole_read::parse::record::Row;
 
 use crate::pod::{GATES_MET, Pod, Ratio, Restarts};

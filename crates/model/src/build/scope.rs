@@ -15,14 +15,14 @@ pub(super) fn listing_of(listed: Listed<'_>, context: &Context) -> Listing {
     let kind = Kind::parse(listed.resource);
     let command = &context.asked;
     let own = listed.namespace.or(context.namespace());
-    let reach = if kind.namespaced() == Some(false) || listed.has_namespaces || command.all_namespaces && !command.dump {
+    let reach = if kind.namespaced() == Some(false) || listed.has_namespaces || command.has_all_namespaces() && !command.is_dump() {
         Reach::All
     } else {
         own.map_or(Reach::Unknown, |it| Reach::Namespace(it.to_owned()))
     };
     let got = command.verb.is_empty() || command.verb == "get" || command.verb == "cluster-info";
-    let complete = got && listed.whole && !command.filtered && command.names.is_empty() && !listed.resource.is_empty();
-    let by = command.by.clone().filter(|_| listed.whole && command.names.is_empty());
+    let complete = got && listed.whole && !command.is_filtered() && command.names.is_empty() && !listed.resource.is_empty();
+    let by = command.only_filter().map(str::to_owned).filter(|_| listed.whole && command.names.is_empty());
     Listing { kind, reach, complete, command_seen: context.command_seen, by, objects: listed.rows, span: listed.span }
 }
 
@@ -80,12 +80,12 @@ pub(super) fn message(message: Message<'_>, context: &Context) -> Option<Listing
     }
     let command = &context.asked;
     let kind = Kind::parse(context.resource()?);
-    let reach = match (message.namespace, command.all_namespaces) {
+    let reach = match (message.namespace, command.has_all_namespaces()) {
         (Some(namespace), _) => Reach::Namespace(namespace.to_owned()),
         (None, true) => Reach::All,
         (None, false) if kind.namespaced() == Some(false) => Reach::All,
         (None, false) => context.namespace().map_or(Reach::Unknown, |it| Reach::Namespace(it.to_owned())),
     };
-    let complete = !command.filtered && command.names.is_empty();
+    let complete = !command.is_filtered() && command.names.is_empty();
     Some(Listing { kind, reach, complete, command_seen: context.command_seen, by: None, objects: 0, span: message.span })
 }

@@ -24,7 +24,7 @@ impl Sink for Builder {
             return;
         }
         self.parts.push(Part::new(at, context));
-        let program = &context.asked.program;
+        let program = &context.asked.launcher;
         if !program.is_empty() && self.program != *program {
             self.program.clone_from(program);
             self.first_program.get_or_insert(self.seen.len());

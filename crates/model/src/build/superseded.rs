@@ -249,7 +249,7 @@ fn filtered_lists<'a>(seen: &'a [Observed], chronology: &Chronology<'_>) -> Vec<
             && chronology
                 .parts
                 .get(observed.part)
-                .is_some_and(|part| part.context.asked.by.is_some() && part.context.asked.names.is_empty())
+                .is_some_and(|part| part.context.asked.only_filter().is_some() && part.context.asked.names.is_empty())
         {
             lists.insert(observed.part, &**list);
         }
@@ -266,7 +266,7 @@ fn omitting_filtered_list<'a>(
 ) -> Option<(u32, &'a Listing)> {
     let selector_of = |part: u32| chronology.parts.get(part)?.context.typed.command.option("selector");
     for (part, list) in lists.iter().copied().filter(|_| id.kind == Kind::Pod) {
-        let would_pass = match chronology.parts.get(part)?.context.asked.by.as_deref()? {
+        let would_pass = match chronology.parts.get(part)?.context.asked.only_filter()? {
             "" => sightings.iter().any(|sighting| selector_of(sighting.part) == selector_of(part)),
             word => WorkloadId::of(id).name().contains(word),
         };

@@ -1,9 +1,7 @@
 //! Finds commands in a text. `porthole_base::command_line` parses them.
 
 use porthole_base::command_line::clients::begins_with_client;
-use porthole_base::command_line::main_command;
 use porthole_base::shell;
-use porthole_base::span::Span;
 
 /// Longer lines are not split into several commands.
 const MAX_COMMAND_LEN: usize = 1_000;
@@ -32,27 +30,6 @@ pub(crate) fn find_tool(typed: &str) -> Option<usize> {
     typed.match_indices(' ').map(|(at, _)| at + 1).find(|at| typed.get(*at..).is_some_and(is_tool_command))
 }
 
-/// A command found in the text.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Command {
-    /// As typed, without the prompt.
-    pub(crate) text: String,
-    /// Words up to the first pipe or redirection, quotes removed.
-    pub(crate) words: Vec<String>,
-    /// The commands it was piped through, as typed.
-    pub(crate) pipes: Vec<String>,
-    /// Its line.
-    pub(crate) span: Span,
-}
-
-impl Command {
-    /// Parses what was typed.
-    pub(crate) fn parse(typed: &str, span: Span) -> Self {
-        let (words, pipes) = shell::pipeline(main_command(typed));
-        Self { text: typed.trim().to_owned(), words, pipes, span }
-    }
-}
-
 /// The commands of a line: `date; kubectl get pods`, `cd x && kubectl get pods`.
 pub(crate) fn simple(typed: &str) -> Vec<&str> {
     shell::commands(typed)
@@ -61,19 +38,4 @@ pub(crate) fn simple(typed: &str) -> Vec<&str> {
 /// Splits at `separator` outside of quotes.
 pub(crate) fn split_outside_quotes(text: &str, separator: char) -> Vec<&str> {
     shell::split(text, separator)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn words_quotes_pipes_and_redirections() {
-        let it = Command::parse("kubectl get pods -l 'app in (a, b)' -n x | grep -v \"a|b\" | head > out.txt", Span::default());
-        assert_eq!(it.words, ["kubectl", "get", "pods", "-l", "app in (a, b)", "-n", "x"]);
-        assert_eq!(it.pipes, ["grep -v \"a|b\"", "head > out.txt"]);
-        assert_eq!(Command::parse("date;kubectl get pods", Span::default()).words, ["kubectl", "get", "pods"]);
-        assert_eq!(Command::parse("cd x && oc get no | head", Span::default()).words, ["oc", "get", "no"]);
-        assert_eq!(Command::parse("kubectl get no > a.txt # all", Span::default()).words, ["kubectl", "get", "no"]);
-    }
 }

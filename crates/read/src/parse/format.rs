@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 use crate::ingest::window::{Lookahead, Window};
 use crate::parse::correction::CorrectedFields;
 use crate::parse::issue::Issue;
-use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::access::Request;
 use crate::parse::log::timing::Mark;
 use crate::parse::record::LogOf;
@@ -22,8 +21,8 @@ use crate::parse::unit_report::UnitReport;
 /// What is known before a block is read.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
-    /// The parsed command; default if none is visible.
-    pub asked: Rc<KubectlCommand>,
+    /// The command with the context and namespace that earlier ones have selected; default if none is visible.
+    pub asked: Rc<CommandLine>,
     /// Whether a command is visible.
     pub command_seen: bool,
     /// The file's name with its path.

@@ -9,10 +9,7 @@ use porthole_base::command_line::CommandLine;
 use porthole_base::command_line::effects::keeps_cluster;
 use porthole_base::command_line::switch::Switch;
 use porthole_base::kind::Kind;
-
-use crate::ingest::command::Command;
-use crate::parse::cell::is_name;
-use crate::parse::kubectl_command::KubectlCommand;
+use porthole_base::strings::is_name;
 
 /// The current context and namespace, if known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -78,14 +75,13 @@ impl KubeContext {
     }
 
     /// Notes what a command selects, and adds earlier selections to it. Returns the command with explicit flags if it lacked them.
-    pub(crate) fn add_selection(&mut self, kubectl: &mut KubectlCommand, command: &Command) -> Option<String> {
-        let line = CommandLine::from_words(&command.words, Vec::new());
-        if let Some(switch) = line.switch() {
+    pub fn add_selection(&mut self, kubectl: &mut CommandLine, text: &str) -> Option<String> {
+        if let Some(switch) = kubectl.switch() {
             self.apply(switch);
             kubectl.namespace = None;
             return None;
         }
-        if kubectl.foreign.is_some() || kubectl.context.is_some() || kubectl.verb.is_empty() || line.ssh_host.is_some() {
+        if kubectl.is_foreign || kubectl.context.is_some() || kubectl.verb.is_empty() || kubectl.ssh_host.is_some() {
             return None;
         }
         let mut flags = String::new();
@@ -97,14 +93,14 @@ impl KubeContext {
         }
         let is_cluster_scoped = kubectl.resources.iter().any(|resource| Kind::parse(resource).namespaced() == Some(false));
         if let Some(namespace) =
-            self.namespace.as_ref().filter(|_| kubectl.namespace.is_none() && !kubectl.all_namespaces && !is_cluster_scoped)
+            self.namespace.as_ref().filter(|_| kubectl.namespace.is_none() && !kubectl.has_all_namespaces() && !is_cluster_scoped)
         {
             flags += &format!(" -n {namespace}");
             kubectl.namespace = Some(namespace.clone());
         }
         // An alias may include the verb.
-        let at = command.text.find(&format!(" {}", kubectl.verb)).or_else(|| command.text.find(' ')).unwrap_or(command.text.len());
-        let (client, rest) = command.text.split_at(at);
+        let at = text.find(&format!(" {}", kubectl.verb)).or_else(|| text.find(' ')).unwrap_or(text.len());
+        let (client, rest) = text.split_at(at);
         (!flags.is_empty()).then(|| format!("{client}{flags}{rest}"))
     }
 }
@@ -154,7 +150,6 @@ pub(crate) fn command_of_k9s_screen(line: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use porthole_base::span::Span;
 
     use super::*;
 
@@ -169,13 +164,11 @@ mod tests {
     fn a_selection_applies_to_later_commands() {
         let mut selection = KubeContext::default();
         let mut place = |line: &str, typed: &str| {
-            let command = Command::parse(typed, Span::default());
-            let mut kubectl = KubectlCommand::parse(&command);
+            let mut kubectl = CommandLine::parse(typed);
             selection.read_prompt(line);
-            if let Some(whole) = selection.add_selection(&mut kubectl, &command) {
+            if let Some(whole) = selection.add_selection(&mut kubectl, typed) {
                 // The expanded command must parse to the same selection without the earlier lines.
-                let whole = KubectlCommand::parse(&Command::parse(&whole, Span::default()));
-                assert_eq!(whole, kubectl);
+                assert!(CommandLine::parse(&whole).has_target_of(&kubectl), "{whole}");
             }
             format!("{}/{}", kubectl.context.unwrap_or_default(), kubectl.namespace.unwrap_or_default())
         };

@@ -9,7 +9,6 @@ use porthole_base::span::Span;
 use porthole_catalogue::complaint::speaks_of_trouble;
 
 use crate::ingest::clean::indent;
-use crate::ingest::command::Command;
 use crate::ingest::prompt::{host_of_prompt, prompted};
 use crate::ingest::window::{AHEAD, Lookahead, Window};
 use crate::parse::boundary::Boundaries;
@@ -19,7 +18,6 @@ use crate::parse::formats::{FORMATS, log, sentence, unfinished, yaml};
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::left_out;
 use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
-use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::begin::is_log_preamble;
 use crate::parse::objects::yaml_comments::count_filler;
 use crate::parse::record::Record;
@@ -218,7 +216,7 @@ impl Reader<'_> {
             return self.prompt(prompt.typed, look);
         }
         if let Some(typed) = command_of_k9s_screen(text) {
-            self.set_command(Some(Command::parse(&typed, look.span(0))));
+            self.set_command(Some((&typed, look.span(0).line)));
             (self.command, self.whole) = (None, Some(typed.into()));
         } else if !self.just_typed {
             // A command can be inside a fence, right above it, or in its own fence.
@@ -236,13 +234,13 @@ impl Reader<'_> {
             return Step::Lines(1);
         }
         // After the output of another program, the author may continue with text.
-        if std::mem::take(&mut self.after_blank) && self.context.asked.foreign.is_some() && is_talk(text) {
+        if std::mem::take(&mut self.after_blank) && self.context.asked.is_foreign && is_talk(text) {
             self.end_left_over();
             self.set_command(None);
         }
         self.context.correction = self.correction_at(look.span(0));
         let leads =
-            || (self.context.asked.foreign.is_none() && is_log_preamble(look, &self.context)).then_some(&(&log::FORMAT as &dyn Format));
+            || (self.context.asked.may_show_kubectl() && is_log_preamble(look, &self.context)).then_some(&(&log::FORMAT as &dyn Format));
         let alone = || Some(&(&sentence::FORMAT as &dyn Format)).filter(|format| format.matches(look, &self.context));
         let Some(format) = FORMATS.iter().find(|format| format.matches(look, &self.context)).or_else(leads).or_else(alone) else {
             self.unrecognised(look);
@@ -305,7 +303,7 @@ impl Reader<'_> {
         self.just_typed = !typed.is_empty();
         let span = look.span(0).to(look.span(used - 1));
         let host = self.host.clone();
-        self.set_command((!typed.is_empty()).then(|| Command::parse(&typed, span)));
+        self.set_command((!typed.is_empty()).then_some((&typed, span.line)));
         let command = &self.context.typed.command;
         if self.kube_context.note_move(&typed, command, host.as_deref()) {
             self.sink.record(Record::ShellMove(span));
@@ -327,23 +325,19 @@ impl Reader<'_> {
         used
     }
 
-    fn set_command(&mut self, command: Option<Command>) {
-        let line = command.as_ref().map_or_default(|typed| CommandLine::from_words(&typed.words, typed.pipes.clone()));
-        let mut parsed = KubectlCommand::new(&line);
-        self.whole = command.as_ref().and_then(|command| self.kube_context.add_selection(&mut parsed, command)).map(Rc::from);
-        self.context.command_seen = command.is_some() && parsed.foreign.is_none();
-        self.context.asked = Rc::new(parsed);
-        let remote = self.kube_context.remote.clone().filter(|_| self.host.is_none());
-        let typed = command.as_ref().map(|it| Typed {
-            text: it.text.clone(),
-            command: line,
-            line: it.span.line,
-            host: self.host.take(),
-            remote,
-            shell: self.shell,
-        });
-        self.context.typed = Rc::new(typed.unwrap_or_default());
-        self.command = command.map(|it| it.text.into());
+    /// Takes the text of a command and the number of its line.
+    fn set_command(&mut self, command: Option<(&str, u32)>) {
+        let mut typed = Typed::default();
+        if let Some((text, line)) = command {
+            let remote = self.kube_context.remote.clone().filter(|_| self.host.is_none());
+            let command = CommandLine::parse(text);
+            typed = Typed { text: text.trim().to_owned(), command, line, host: self.host.take(), remote, shell: self.shell };
+        }
+        let mut asked = typed.command.clone();
+        self.whole = command.and_then(|_| self.kube_context.add_selection(&mut asked, &typed.text)).map(Rc::from);
+        self.context.command_seen = command.is_some() && !asked.is_foreign;
+        self.command = command.map(|_| typed.text.as_str().into());
+        (self.context.asked, self.context.typed) = (Rc::new(asked), Rc::new(typed));
     }
 
     fn correction_at(&self, at: Span) -> Option<Rc<crate::parse::correction::CorrectedFields>> {

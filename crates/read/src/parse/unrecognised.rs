@@ -43,7 +43,7 @@ impl Unrecognised {
             lines: (0, 0),
             count: 0,
             first: Vec::new(),
-            foreign: context.asked.foreign.clone(),
+            foreign: context.asked.foreign_program().map(str::to_owned),
             only_comments: true,
             writing: context.typed.text.is_empty().then_some(PROSE),
             failure: None,

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::span::Span;
+use porthole_base::strings::is_name;
 use porthole_diagnose::families::relatives::{not_found_in, unseen_dependencies, unseen_owner};
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
@@ -17,7 +18,7 @@ use serde_json::Value;
 
 use crate::collect::follow_up::is_within;
 use crate::collect::query::{Detail, Namespaces, Query, Subject};
-use crate::collect::resources::{Resource, is_name};
+use crate::collect::resources::Resource;
 
 const METADATA: [&str; 8] =
     ["name", "namespace", "uid", "generation", "creationTimestamp", "deletionTimestamp", "labels", "ownerReferences"];

@@ -5,13 +5,14 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
-use porthole_diagnose::command::Request;
+use porthole_base::strings::is_name;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::{Place, Step};
 
 use crate::collect::query::{Containers, Detail, Namespaces, Query, Run, Subject, Target};
-use crate::collect::resources::{Resource, is_name, without_group};
+use crate::collect::resources::{Resource, without_group};
 
 /// The logs and descriptions that the incidents and unexplained errors suggest, most important first and without duplicates.
 /// `resources` are those that were listed.
@@ -39,12 +40,12 @@ fn details(step: &Step, resources: &[Resource]) -> Vec<Detail> {
     if step.place != Place::Kubectl {
         return Vec::new();
     }
-    Request::parse_all(&step.command).iter().filter_map(|request| detail(request, resources)).collect()
+    step.parsed().lines().iter().filter_map(|request| detail(request, resources)).collect()
 }
 
-fn detail(request: &Request, resources: &[Resource]) -> Option<Detail> {
+fn detail(request: &CommandLine, resources: &[Resource]) -> Option<Detail> {
     let (mut namespace, mut selector, mut containers, mut run) = (None, None, Containers::Default, Run::Current);
-    for (option, value) in request.options() {
+    for (option, value) in request.output_options() {
         match option {
             "namespace" => namespace = Some(name(value)?),
             "selector" => selector = Some(label_selector(value)?),

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use porthole_base::order::SharedSort;
+use porthole_base::strings::is_name;
 use porthole_diagnose::read::standing::calls::add_callees;
 use porthole_diagnose::read::standing::requests::{outages, serving};
 use porthole_diagnose::result::diagnosis::Diagnosis;
@@ -15,7 +16,6 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::{Container, Pod};
 
 use crate::collect::query::{Containers, Detail, Query, Run, Subject, Target};
-use crate::collect::resources::is_name;
 
 /// The most workloads whose logs are read without an incident that asks for them.
 pub const MAX_SAMPLED_WORKLOADS: usize = 60;

@@ -1,8 +1,8 @@
 //! The resources that a collection lists.
 
 use porthole_base::kind::Kind;
+use porthole_base::strings::is_name;
 // A valid name starts with a letter or a digit, so kubectl cannot take it for an option.
-pub use porthole_read::parse::cell::is_name;
 
 /// The built-in resources, by the short names that keep the one-line scripts short. The most useful come first, in case of an interrupt.
 pub(super) const BUILT_IN: &str = "pods nodes events deploy rs sts ds jobs cj svc endpoints endpointslices ing netpol pvc pv sc cm sa ns \

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::command_line::CommandLine;
-use porthole_diagnose::command::Request;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Step;
 use porthole_diagnose::views::glance::was_run_on_other_node;
@@ -14,7 +13,7 @@ use crate::report::{ANSWER, BlockReport, SourceReport};
 #[derive(Default)]
 pub struct Outputs<'a> {
     /// The blocks that show their command.
-    typed: Vec<(Request, &'a BlockReport)>,
+    typed: Vec<(CommandLine, &'a BlockReport)>,
     /// Positions in `typed`, by each argument and by all arguments.
     by_word: BTreeMap<String, Vec<usize>>,
     by_arguments: BTreeMap<Vec<String>, Vec<usize>>,
@@ -22,7 +21,7 @@ pub struct Outputs<'a> {
     descriptions: BTreeMap<&'a str, Vec<&'a BlockReport>>,
     /// The kind of each table without a command, and whether it has all namespaces.
     tables: BTreeSet<(&'a str, bool)>,
-    confirmed: Vec<Request>,
+    confirmed: Vec<CommandLine>,
 }
 
 impl<'a> Outputs<'a> {
@@ -34,7 +33,7 @@ impl<'a> Outputs<'a> {
                 if block.format == "describe" && !CommandLine::parse(command).has("namespace") && !command.contains('|') {
                     outputs.descriptions.entry(&block.taken_for.en).or_default().push(block);
                 }
-                for request in Request::parse_all(command) {
+                for request in CommandLine::parse_all(command) {
                     outputs.add_typed(request, block);
                 }
             } else if block.format == "describe" {
@@ -48,7 +47,7 @@ impl<'a> Outputs<'a> {
         outputs
     }
 
-    fn add_typed(&mut self, request: Request, block: &'a BlockReport) {
+    fn add_typed(&mut self, request: CommandLine, block: &'a BlockReport) {
         if block.format == ANSWER && block.rows > 0 {
             self.confirmed.push(request.clone());
         }
@@ -63,19 +62,18 @@ impl<'a> Outputs<'a> {
 
     /// Whether they contain everything that a step would print, on its node. A step that makes changes is never redundant.
     pub fn has_output_of(&self, diagnosis: &Diagnosis, step: &Step) -> bool {
-        step.safe && self.contains(&step.command) && !was_run_on_other_node(diagnosis, step)
+        step.safe && self.contains(step) && !was_run_on_other_node(diagnosis, step)
     }
 
     /// Whether a command was run, or its output is part of a broader one, such as a collection's list of all pods.
-    pub fn is_redundant(&self, command: &str) -> bool {
-        self.was_run(command) || !command.is_empty() && self.contains(command)
+    pub fn is_redundant(&self, step: &Step) -> bool {
+        self.was_run(&step.line()) || !step.command.is_empty() && self.contains(step)
     }
 
-    pub fn was_run(&self, command: &str) -> bool {
-        let command = Request::parse(command);
+    pub fn was_run(&self, command: &CommandLine) -> bool {
         let words = &command.arguments;
         let with_rarest_word = words.iter().map(|word| self.by_word.get(word)).min_by_key(|places| places.map(Vec::len)).flatten();
-        if self.typed_at(with_rarest_word).any(|(typed, block)| command.was_run_as(typed) && !is_broader_refusal(block, &command)) {
+        if self.typed_at(with_rarest_word).any(|(typed, block)| command.was_run_as(typed) && !is_broader_refusal(block, command)) {
             return true;
         }
         // A description that was copied without its command still names what it describes.
@@ -83,15 +81,15 @@ impl<'a> Outputs<'a> {
     }
 
     /// Whether the user has answered yes to the question about a command's output.
-    pub fn is_confirmed(&self, command: &str) -> bool {
-        self.confirmed.iter().any(|typed| Request::parse(command).was_run_as(typed))
+    pub fn is_confirmed(&self, step: &Step) -> bool {
+        self.confirmed.iter().any(|typed| step.line().was_run_as(typed))
     }
 
-    fn contains(&self, command: &str) -> bool {
-        Request::parse_all(command).iter().all(|request| self.has_typed(request) || self.has_untyped(request))
+    fn contains(&self, step: &Step) -> bool {
+        step.parsed().lines().iter().all(|request| self.has_typed(request) || self.has_untyped(request))
     }
 
-    fn has_typed(&self, request: &Request) -> bool {
+    fn has_typed(&self, request: &CommandLine) -> bool {
         // A broader request has the first of these arguments.
         let beginnings = (1..=request.arguments.len()).filter_map(|count| request.arguments.get(..count));
         beginnings.flat_map(|arguments| self.typed_at(self.by_arguments.get(arguments))).any(|(typed, block)| {
@@ -100,21 +98,21 @@ impl<'a> Outputs<'a> {
         })
     }
 
-    fn has_untyped(&self, request: &Request) -> bool {
+    fn has_untyped(&self, request: &CommandLine) -> bool {
         match request.arguments.as_slice() {
             [_, verb, kind, name] if verb == "describe" => {
                 self.descriptions_of(name).iter().any(|block| block.resource.as_ref() == Some(kind) && has_beginning(block))
             }
             [_, verb, kind] if verb == "get" => {
-                let only_selects_namespace = request.options().all(|(name, _)| matches!(name, "all-namespaces" | "namespace"));
+                let only_selects_namespace = request.output_options().all(|(name, _)| matches!(name, "all-namespaces" | "namespace"));
                 self.tables.contains(&(kind, true)) && only_selects_namespace
-                    || self.tables.contains(&(kind, false)) && request.options().next().is_none()
+                    || self.tables.contains(&(kind, false)) && request.output_options().next().is_none()
             }
             _ => false,
         }
     }
 
-    fn typed_at(&self, places: Option<&Vec<usize>>) -> impl Iterator<Item = &(Request, &'a BlockReport)> {
+    fn typed_at(&self, places: Option<&Vec<usize>>) -> impl Iterator<Item = &(CommandLine, &'a BlockReport)> {
         places.into_iter().flatten().filter_map(|at| self.typed.get(*at))
     }
 
@@ -129,6 +127,6 @@ fn has_beginning(block: &BlockReport) -> bool {
 }
 
 /// A request for one namespace can succeed where that for all was refused.
-fn is_broader_refusal(block: &BlockReport, request: &Request) -> bool {
-    block.is_error() && block.namespace.as_deref() == Some("*") && request.options().all(|(name, _)| name != "all-namespaces")
+fn is_broader_refusal(block: &BlockReport, request: &CommandLine) -> bool {
+    block.is_error() && block.namespace.as_deref() == Some("*") && request.output_options().all(|(name, _)| name != "all-namespaces")
 }

@@ -7,7 +7,6 @@ use porthole_base::scan;
 use porthole_base::span::Span;
 use porthole_read::ingest::link_format::Payload;
 use porthole_read::ingest::link_format::named::Named;
-use porthole_read::parse::kubectl_command::KubectlCommand;
 use porthole_session::report::excerpt::FILTER;
 use porthole_session::report::{BlockReport, Report};
 
@@ -149,7 +148,7 @@ impl<'a> Outline<'a> {
                     output.blocks.push(block);
                 }
                 None => {
-                    let is_dump = report.command.as_deref().is_some_and(|line| KubectlCommand::new(&CommandLine::parse(line)).dump);
+                    let is_dump = report.command.as_deref().is_some_and(|line| CommandLine::parse(line).is_dump());
                     self.outputs.push(Output { lines: command.unwrap_or(block.lines.start)..end, is_dump, blocks: vec![block] });
                 }
             }

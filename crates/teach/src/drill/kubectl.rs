@@ -25,6 +25,7 @@ mod top;
 mod tree;
 mod warning;
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::order::SharedSort;
@@ -38,7 +39,7 @@ use porthole_session::report::Report;
 
 use crate::drill::answer::{Answer, Line, Lines};
 use crate::drill::pasted::{Form, Pasted, Run, Sighting};
-use crate::drill::typed::{Reading, Typed};
+use crate::drill::typed::{self, Reading, output_flags};
 
 /// Answers kubectl commands from a drill's texts.
 #[derive(Debug)]
@@ -100,7 +101,7 @@ impl Kubectl {
         if line.is_empty() {
             return Answer::default();
         }
-        let typed = match Typed::read(line) {
+        let typed = match typed::read(line) {
             Reading::Kubectl(typed) => typed,
             Reading::Program(name) => return self.program(&name, line),
             Reading::Wrong(message) => return Answer::failed(&message),
@@ -108,7 +109,7 @@ impl Kubectl {
         if let Some(run) = self.pasted_run(&typed) {
             return refuse::noted(&typed, self.with_warning(&typed, self.shown(run.output)));
         }
-        let whole = Typed { pipes: Vec::new(), ..typed.clone() };
+        let whole = CommandLine { pipes: Vec::new(), ..CommandLine::clone(&typed) };
         let answer = match self.pasted_run(&whole).filter(|_| !typed.pipes.is_empty()) {
             Some(run) => warning::without_warning(self.shown(run.output)),
             None => self.answer(&whole),
@@ -116,7 +117,7 @@ impl Kubectl {
         refuse::noted(&typed, self.with_warning(&typed, pipes::through(answer, &typed.pipes)))
     }
 
-    fn answer(&self, typed: &Typed) -> Answer {
+    fn answer(&self, typed: &CommandLine) -> Answer {
         match typed.verb.as_str() {
             "get" => self.get(typed),
             "describe" => self.describe(typed),
@@ -137,19 +138,19 @@ impl Kubectl {
     }
 
     /// The last pasted run of an equivalent command.
-    fn pasted_run(&self, typed: &Typed) -> Option<&Run> {
+    fn pasted_run(&self, typed: &CommandLine) -> Option<&Run> {
         let wanted = self.key(typed);
-        self.pasted.runs.iter().rev().find(|run| match Typed::read(&run.command) {
+        self.pasted.runs.iter().rev().find(|run| match typed::read(&run.command) {
             Reading::Kubectl(it) => self.key(&it) == wanted,
             _ => false,
         })
     }
 
     /// A normalised form of a command. Commands with the same key print the same output.
-    fn key(&self, typed: &Typed) -> String {
-        let mut parts = typed.output_flags();
+    fn key(&self, typed: &CommandLine) -> String {
+        let mut parts = output_flags(&typed);
         let mut of_namespace = true;
-        match (typed.verb.as_str(), targets::targets(&typed.args)) {
+        match (typed.verb.as_str(), targets::targets(&typed.operands)) {
             ("get" | "describe" | "top", Ok(targets)) => {
                 of_namespace = targets.iter().any(|it| it.kind.namespaced() != Some(false));
                 let mut all: Vec<String> =
@@ -157,20 +158,22 @@ impl Kubectl {
                 all.order();
                 parts.append(&mut all);
             }
-            ("logs", _) => parts.extend(typed.args.iter().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned())),
-            _ => parts.extend(typed.args.iter().cloned()),
+            ("logs", _) => {
+                parts.extend(typed.operands.iter().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned()))
+            }
+            _ => parts.extend(typed.operands.iter().cloned()),
         }
         if !of_namespace {
             parts.retain(|it| it != "--all-namespaces=true");
-        } else if !typed.is("all-namespaces") {
-            parts.push(format!("-n {}", typed.flag("namespace").unwrap_or(&self.home)));
+        } else if !typed.has("all-namespaces") {
+            parts.push(format!("-n {}", typed.option("namespace").unwrap_or(&self.home)));
         }
         parts.extend(typed.pipes.iter().map(|it| format!("| {it}")));
         format!("{} {}", typed.verb, parts.join(" "))
     }
 
-    fn scope<'a>(&'a self, typed: &'a Typed) -> Namespaces<'a> {
-        if typed.is("all-namespaces") { Namespaces::All } else { Namespaces::One(typed.flag("namespace").unwrap_or(&self.home)) }
+    fn scope<'a>(&'a self, typed: &'a CommandLine) -> Namespaces<'a> {
+        if typed.has("all-namespaces") { Namespaces::All } else { Namespaces::One(typed.option("namespace").unwrap_or(&self.home)) }
     }
 
     /// The lines of a complete list of `kind` that covers the given namespaces.
@@ -188,10 +191,10 @@ impl Kubectl {
 
     /// Whether a run describes every object of a kind: `kubectl describe roles -n shop`.
     fn describes_all(&self, run: &Run, kind: &Kind, scope: Namespaces<'_>) -> bool {
-        let Reading::Kubectl(typed) = Typed::read(&run.command) else { return false };
+        let Reading::Kubectl(typed) = typed::read(&run.command) else { return false };
         let here = matches!(self.scope(&typed), Namespaces::All) || self.scope(&typed) == scope;
-        let whole = typed.verb == "describe" && typed.pipes.is_empty() && typed.flag("selector").is_none() && here;
-        whole && targets::targets(&typed.args).is_ok_and(|all| all.iter().any(|it| it.kind == *kind && it.name.is_none()))
+        let whole = typed.verb == "describe" && typed.pipes.is_empty() && typed.option("selector").is_none() && here;
+        whole && targets::targets(&typed.operands).is_ok_and(|all| all.iter().any(|it| it.kind == *kind && it.name.is_none()))
     }
 
     fn cluster(&self) -> &Cluster {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::span::{SourceId, Span};
 use porthole_base::strings::same_but_for_digits;
 use porthole_catalogue::schema::Speaker;
@@ -9,13 +10,12 @@ use porthole_model::cluster::Cluster;
 use porthole_model::provenance::Origin;
 use porthole_model::statement::Carrier;
 
-use crate::command::Request;
 use crate::read::Message;
 use crate::read::standing::{Resolution, Standing};
 
 /// The commands of one text, in order.
 struct Runs<'a> {
-    all: Vec<(&'a Origin, Request)>,
+    all: Vec<&'a Origin>,
     /// The positions of the commands with a word. A script can leave thousands of errors, and each looks for its retry.
     by_word: BTreeMap<String, Vec<usize>>,
 }
@@ -24,29 +24,27 @@ impl<'a> Runs<'a> {
     fn new(cluster: &'a Cluster, source: SourceId) -> Self {
         let mut runs = Self { all: Vec::new(), by_word: BTreeMap::new() };
         for origin in cluster.provenance.timing.in_text(source, &cluster.provenance.origins, |origin| origin.start.source) {
-            let request = Request::new(&origin.typed);
-            for word in words(&request) {
+            for word in words(&origin.typed) {
                 runs.by_word.entry(word.to_owned()).or_default().push(runs.all.len());
             }
-            runs.all.push((origin, request));
+            runs.all.push(origin);
         }
         runs
     }
 
     /// The first run of a command after a line.
     fn retry(&self, own: &Origin, line: Span) -> Option<&'a Origin> {
-        let request = Request::new(&own.typed);
-        let next = self.all.partition_point(|(origin, _)| (origin.start.source, origin.start.line) <= (line.source, line.line));
+        let next = self.all.partition_point(|origin| (origin.start.source, origin.start.line) <= (line.source, line.line));
         // A retry has all words of the first run, so the commands with the rarest one are enough.
-        let rarest = words(&request).filter_map(|word| self.by_word.get(word)).min_by_key(|positions| positions.len())?;
+        let rarest = words(&own.typed).filter_map(|word| self.by_word.get(word)).min_by_key(|positions| positions.len())?;
         let mut later = rarest.get(rarest.partition_point(|at| *at < next)..)?.iter().filter_map(|at| self.all.get(*at));
-        later.find(|(origin, typed)| origin.typed.program == own.typed.program && request.was_run_as(typed)).map(|(origin, _)| *origin)
+        later.find(|origin| origin.typed.program == own.typed.program && own.typed.was_run_as(&origin.typed)).copied()
     }
 }
 
 /// The arguments and the values of the options.
-fn words(request: &Request) -> impl Iterator<Item = &str> {
-    request.arguments.iter().map(String::as_str).chain(request.options().map(|(_, value)| value))
+fn words(command: &CommandLine) -> impl Iterator<Item = &str> {
+    command.arguments.iter().map(String::as_str).chain(command.output_options().map(|(_, value)| value))
 }
 
 /// Marks errors as superseded if a later run of the same command has a different error.

@@ -3,7 +3,7 @@
 
 use porthole_base::kind::Kind;
 use porthole_base::pod_status::PodState;
-use porthole_read::parse::cell::is_name;
+use porthole_base::strings::is_name;
 use porthole_read::parse::describe::keys::{CONTAINER, STATE};
 use porthole_read::parse::outline::{Field, find};
 use porthole_read::parse::record::Described;

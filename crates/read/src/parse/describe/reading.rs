@@ -1,12 +1,13 @@
 //! Descriptions line by line: where one object ends and the next begins.
 
 use porthole_base::i18n::Phrase;
+use porthole_base::kind::plural;
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_base::strings::is_name;
 
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
-use crate::parse::cell::is_name;
 use crate::parse::common::Common;
 use crate::parse::describe::damage::{misplaced_failure, remove_stray_lines};
 use crate::parse::describe::keys::{CONTAINER, SECOND, TOP, is_heartbeats, resource_from_fields, split_key};
@@ -16,7 +17,6 @@ use crate::parse::formats::event_rows::is_typed_row;
 use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::lost_indentation;
-use crate::parse::kubectl_command::plural;
 use crate::parse::log::section::heading;
 use crate::parse::outline::{Field, find, of_mount, outline};
 use crate::parse::record::{Described, Record};

@@ -48,7 +48,7 @@ pub(crate) struct Shape {
 const SHAPES: &[Shape] = &[
     Shape {
         // Headers in capitals belong to ordinary tables.
-        begins: |look, context| context.asked.values && header(look.text(0)).is_none(),
+        begins: |look, context| context.asked.prints_values() && header(look.text(0)).is_none(),
         goes_on: |line| !line.is_empty(),
         counts: |_| false,
         format: "table",
@@ -220,7 +220,7 @@ impl Reading for CountedLines {
         if command.verb != "get" {
             return part;
         }
-        let all = command.all_namespaces.then_some("*");
+        let all = command.has_all_namespaces().then_some("*");
         Part { resource: command.resource().map(str::to_owned), namespace: all.or(self.context.namespace()).map(str::to_owned), ..part }
     }
 }

@@ -1,9 +1,8 @@
 //! A table of pods from a web console, Lens or a saved k9s screen. Its columns are recognised by name, in any order and case.
 
-use porthole_base::strings::contains_word;
+use porthole_base::strings::{contains_word, is_name};
 
 use crate::ingest::window::Lookahead;
-use crate::parse::cell::is_name;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::formats::custom_columns::emit_row;
 use crate::parse::table::counted::count_phrase;

@@ -29,7 +29,7 @@ impl Format for CustomColumns {
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
         let layout = Layout::detect(look, context).unwrap_or_default();
-        let whole = layout.has_header || context.asked.no_headers;
+        let whole = layout.has_header || context.asked.omits_headers();
         Opened::Lines(Box::new(Rows {
             is_at_header: layout.has_header,
             layout,

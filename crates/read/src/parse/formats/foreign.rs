@@ -120,7 +120,7 @@ fn sign(look: Lookahead<'_>, context: &Context) -> Option<Sign> {
 
 /// Whether a tool without a signature prints a table with a state.
 fn is_status_table(look: Lookahead<'_>, context: &Context) -> bool {
-    context.asked.foreign.is_some() && status::is_header(look.text(0)) && !table::FORMAT.matches(look, context)
+    context.asked.is_foreign && status::is_header(look.text(0)) && !table::FORMAT.matches(look, context)
 }
 
 /// Output that is skipped.
@@ -146,7 +146,7 @@ impl Output {
     /// The program as it was typed, if that differs: `podman ps` prints the same as `docker ps`.
     fn program(&self) -> &str {
         let of_sign = self.sign.map_or("", |sign| sign.program);
-        self.context.asked.foreign.as_deref().filter(|typed| !of_sign.starts_with(typed)).unwrap_or(of_sign)
+        self.context.asked.foreign_program().filter(|typed| !of_sign.starts_with(typed)).unwrap_or(of_sign)
     }
 
     /// Emits the meaning of a line, if it has one.

@@ -5,13 +5,13 @@
 //! deployment.apps/web
 //! ```
 
+use porthole_base::kind::plural;
 use porthole_base::phrase;
+use porthole_base::strings::is_name;
 
 use crate::ingest::window::Lookahead;
-use crate::parse::cell::is_name;
 use crate::parse::format::Context;
 use crate::parse::formats::can_i::{Shape, Shapes};
-use crate::parse::kubectl_command::plural;
 
 /// Names of objects.
 pub(crate) const FORMAT: Shapes = Shapes(&[Shape {

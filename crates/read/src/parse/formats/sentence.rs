@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::command_line::clients::is_missing_client;
 use porthole_base::phrase;
 use porthole_base::span::Span;
@@ -16,7 +17,6 @@ use porthole_catalogue::{Circumstances, OWN_SHELL, PEOPLE, find};
 use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
-use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::said::truncate;
 use crate::parse::log::shapes::line;
@@ -188,9 +188,9 @@ impl Format for Sentence {
 }
 
 /// The object of a line taken from its description: `kubectl describe node a | grep Ready`.
-fn described_object(command: &KubectlCommand) -> LogOf<'_> {
+fn described_object(command: &CommandLine) -> LogOf<'_> {
     let [name] = command.names.as_slice() else { return LogOf::default() };
-    let cut = command.verb == "describe" && command.filtered;
+    let cut = command.verb == "describe" && command.is_filtered();
     match command.resource().filter(|_| cut) {
         // A node's conditions are reported by its kubelet.
         Some("nodes") => LogOf { name: Some(name), program: Some("kubelet"), namespace: None },
@@ -201,7 +201,7 @@ fn described_object(command: &KubectlCommand) -> LogOf<'_> {
 
 struct Sentences {
     rows: u32,
-    command: Rc<KubectlCommand>,
+    command: Rc<CommandLine>,
 }
 
 impl Reading for Sentences {

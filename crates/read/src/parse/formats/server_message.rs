@@ -23,7 +23,7 @@ pub(crate) struct ServerMessage;
 impl Format for ServerMessage {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
         let text = look.text(0).trim();
-        context.asked.foreign.is_none() && (classify(text).is_some() || is_notice(text))
+        context.asked.may_show_kubectl() && (classify(text).is_some() || is_notice(text))
     }
 
     fn open(&self, _look: Lookahead<'_>, context: &Context) -> Opened {
@@ -106,7 +106,7 @@ impl Reading for Messages {
         let namespace = self
             .namespace
             .clone()
-            .or_else(|| if command.all_namespaces { Some("*".to_owned()) } else { self.context.namespace().map(str::to_owned) });
+            .or_else(|| if command.has_all_namespaces() { Some("*".to_owned()) } else { self.context.namespace().map(str::to_owned) });
         let format = if class == MessageClass::Empty { "table" } else { "server-error" };
         Part {
             resource: self.context.resource().map(str::to_owned),

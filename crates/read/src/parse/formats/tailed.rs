@@ -9,9 +9,10 @@ pub(super) mod prefix;
 
 use std::rc::Rc;
 
+use porthole_base::command_line::CommandLine;
+
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
-use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::begin::LogEvidence;
 use crate::parse::log::containers::ContainerLogs;
 use crate::parse::log::reading::LogReading;
@@ -68,12 +69,12 @@ impl Logs {
 
     pub(super) fn add(&mut self, of: Container, message: &str, look: Lookahead<'_>, sink: &mut dyn Sink) {
         let begin = || {
-            let command = KubectlCommand {
+            let command = CommandLine {
                 verb: "logs".to_owned(),
                 names: vec![of.pod.clone()],
                 container: of.name.clone(),
                 namespace: of.namespace.clone().or_else(|| self.context.namespace().map(str::to_owned)),
-                ..KubectlCommand::default()
+                ..CommandLine::default()
             };
             LogReading::new(LogEvidence::Asked, look.until(0), &Context { asked: Rc::new(command), ..self.context.clone() })
         };

@@ -87,7 +87,7 @@ fn tool<'a>(look: Lookahead<'a>, context: &'a Context) -> Option<&'a str> {
     let is_etcdctl = program == "etcdctl" && !look.text(0).contains("not defined");
     let is_tool = is_etcdctl || !NOT_TOOLS.iter().any(|it| program.starts_with(it));
     // kubectl passes on only what follows `--`.
-    (was_typed && is_tool && (!relays || context.command_seen && context.asked.foreign.is_none())).then_some(program)
+    (was_typed && is_tool && (!relays || context.command_seen && context.asked.may_show_kubectl())).then_some(program)
 }
 
 fn is_advice(line: &str) -> bool {

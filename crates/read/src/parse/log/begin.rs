@@ -66,7 +66,7 @@ pub(crate) fn detect_log(look: Lookahead<'_>, context: &Context) -> Option<LogEv
         return Some(LogEvidence::Named);
     }
     let command = &context.asked;
-    let viewer = command.foreign.as_deref();
+    let viewer = command.foreign_program();
     if viewer.is_some_and(|tool| !VIEWERS.contains(&tool)) {
         return None;
     }
@@ -74,7 +74,7 @@ pub(crate) fn detect_log(look: Lookahead<'_>, context: &Context) -> Option<LogEv
         return Some(LogEvidence::Status);
     }
     // `minikube logs` also prints sections that are not logs.
-    if matches!(command.verb.as_str(), "logs" | "log") && command.program != "minikube" || viewer == Some("journalctl") {
+    if matches!(command.verb.as_str(), "logs" | "log") && command.launcher != "minikube" || viewer == Some("journalctl") {
         let is_refused = is_answer(text) || is_missing_client(text);
         return (!is_refused && !is_prose(text) && !begins_object(look, 0)).then_some(LogEvidence::Asked);
     }

@@ -1,7 +1,7 @@
 //! Converts parsed JSON or YAML to records, unwrapping lists, watch events and Ansible results.
 
 use porthole_base::i18n::Phrase;
-use porthole_base::kind::Kind;
+use porthole_base::kind::{Kind, plural};
 use porthole_base::phrase;
 use porthole_base::span::Span;
 use porthole_base::tree::{Sort, Value};
@@ -10,7 +10,6 @@ use crate::parse::common::Common;
 use crate::parse::format::{Context, MatchCertainty, Part, Sink};
 use crate::parse::formats::inert::is_raw;
 use crate::parse::issue::Issue;
-use crate::parse::kubectl_command::plural;
 use crate::parse::objects::mixed_list::Kinds;
 use crate::parse::objects::shape::kind_by_shape;
 use crate::parse::objects::{answer, etcdctl, of_path};
@@ -101,7 +100,7 @@ impl Objects {
         let from_command = command
             .names
             .first()
-            .filter(|_| !command.values && command.verb == "get" && command.names.len() == 1 && value.get("status").is_some());
+            .filter(|_| !command.prints_values() && command.verb == "get" && command.names.len() == 1 && value.get("status").is_some());
         let from_command = from_command.and_then(|name| Some((command.resource()?, name.as_str())));
         match (kind.or(from_command.map(|it| it.0)), name_field(metadata).and_then(Value::str).or(from_command.map(|it| it.1))) {
             (Some(kind), Some(name)) => {
@@ -209,7 +208,7 @@ impl Objects {
                 ..Part::new("objects", self.other_records, phrase!("a response, or part of an object", "程序的响应，或对象的一部分"))
             };
         }
-        if self.other > 0 && self.count == 0 && (context.asked.values || is_raw(context)) {
+        if self.other > 0 && self.count == 0 && (context.asked.prints_values() || is_raw(context)) {
             return Part::new("objects", 0, phrase!("requested values", "所查询的值"));
         }
         if self.other > 0 && self.count == 0 && (!self.list || list_kind.is_none() && resource.is_none()) {

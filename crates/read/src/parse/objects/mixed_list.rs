@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use porthole_base::kind::plural;
 use porthole_base::span::Span;
 
 use crate::parse::common::Common;
 use crate::parse::format::{Context, Sink};
-use crate::parse::kubectl_command::plural;
 use crate::parse::record::{Listed, Record};
 
 /// The kinds in a list, each with the number and the namespace of its objects.

@@ -6,12 +6,11 @@
 //! apiVersion: v1
 //! ```
 
-use porthole_base::span::Span;
+use porthole_base::command_line::{CommandLine, main_command};
+use porthole_base::shell;
 
-use crate::ingest::command::Command;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
-use crate::parse::kubectl_command::KubectlCommand;
 
 /// Whether a line is blank, a comment or the start marker of a document.
 pub(crate) fn is_filler(text: &str) -> bool {
@@ -28,7 +27,7 @@ pub(crate) fn count_filler(look: Lookahead<'_>) -> Option<usize> {
 
 fn prints_yaml(text: &str) -> bool {
     let Some(prompt) = prompted(text) else { return false };
-    let command = Command::parse(prompt.typed, Span::default());
-    command.words.iter().any(|word| matches!(word.as_str(), "yaml" | "-oyaml" | "-o=yaml" | "--output=yaml"))
-        || matches!(KubectlCommand::parse(&command).verb.as_str(), "edit" | "config")
+    let (words, pipes) = shell::pipeline(main_command(prompt.typed));
+    words.iter().any(|word| matches!(word.as_str(), "yaml" | "-oyaml" | "-o=yaml" | "--output=yaml"))
+        || matches!(CommandLine::from_words(&words, pipes).verb.as_str(), "edit" | "config")
 }

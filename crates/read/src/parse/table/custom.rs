@@ -4,12 +4,11 @@ pub(crate) mod meaning;
 pub(crate) mod translate;
 
 use meaning::{Meaning, normalised};
-use porthole_base::strings::has_random_end;
+use porthole_base::strings::{has_random_end, is_name};
 use translate::node_readiness;
 
 use crate::ingest::command::split_outside_quotes;
 use crate::ingest::window::Lookahead;
-use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty};
 use crate::parse::record::Column;
 use crate::parse::table::cell::CellKind;
@@ -41,7 +40,8 @@ impl Layout {
         if !context.asked.may_show_kubectl() || context.correction.is_some() {
             return None;
         }
-        let layout = context.asked.values.then(|| Self::of_command(look, context)).flatten().or_else(|| Self::of_header(look, context))?;
+        let layout =
+            context.asked.prints_values().then(|| Self::of_command(look, context)).flatten().or_else(|| Self::of_header(look, context))?;
         layout.row(look.text(usize::from(layout.has_header))).is_some().then_some(layout)
     }
 
@@ -100,7 +100,7 @@ impl Layout {
         let of_nodes = any(&|word| word.starts_with("Kubelet") && node_readiness(word).is_some() || word == "NodeStatusUnknown")
             || is_chosen && any(&is_kubelet_version) && any(&|word| node_readiness(word).is_some()) && !has(&["NAMESPACE", "NS"]);
         let resource = match context.resource() {
-            Some(requested @ ("pods" | "nodes")) if context.asked.values => requested,
+            Some(requested @ ("pods" | "nodes")) if context.asked.prints_values() => requested,
             None if of_pods => "pods",
             None if of_nodes => "nodes",
             _ => return None,

@@ -1,11 +1,10 @@
 //! Rows without a header: finds their table from the values. If the command names the kind, only that is tried.
 
-use porthole_base::kind::Kind;
+use porthole_base::kind::{Kind, plural};
+use porthole_base::strings::is_name;
 
 use crate::ingest::window::Lookahead;
-use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty, Opened};
-use crate::parse::kubectl_command::plural;
 use crate::parse::record::Column;
 use crate::parse::table::align::{align, cost};
 use crate::parse::table::cell::{CellKind, is_phase};
@@ -94,7 +93,7 @@ fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: 
             // The command determines whether there is a namespace column.
             let namespaced = Kind::parse(it.resource).namespaced() != Some(false);
             let has_get_command = is_requested && context.asked.verb == "get";
-            let with: &[bool] = if has_get_command { &[context.asked.all_namespaces && namespaced] } else { &[false, true] };
+            let with: &[bool] = if has_get_command { &[context.asked.has_all_namespaces() && namespaced] } else { &[false, true] };
             for with_namespace in with {
                 let mut names: Vec<&str> = with_namespace.then_some("NAMESPACE").into_iter().chain(set.iter().copied()).collect();
                 let extra = cells.saturating_sub(names.len());

@@ -5,15 +5,15 @@ mod cut_off;
 use std::borrow::Cow;
 
 use porthole_base::i18n::{Phrase, Text};
+use porthole_base::kind::plural;
 use porthole_base::span::Span;
+use porthole_base::strings::is_name;
 use porthole_base::{phrase, text};
 
 use crate::ingest::window::Lookahead;
-use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::without_rows;
-use crate::parse::kubectl_command::plural;
 use crate::parse::objects::yaml_manifest::is_omission;
 use crate::parse::record::{Cell, Listed, Record, Row};
 use crate::parse::table::cell::CellKind;
@@ -333,7 +333,7 @@ impl Reading for TableReading {
         if self.rows == 0 && self.issues.is_empty() {
             self.issues.push(Issue { span: self.span, message: without_rows() });
         }
-        if self.header.is_none() && !self.context.asked.no_headers {
+        if self.header.is_none() && !self.context.asked.omits_headers() {
             self.issues.push(Issue { span: self.span, message: NO_HEADER.phrase() });
         }
         self.issues.extend(doubt.map(|message| Issue { span: self.span, message }));
@@ -348,7 +348,9 @@ impl Reading for TableReading {
             let command = &self.context.asked;
             let whole = self.whole
                 && !self.is_narrowed()
-                && (self.header.is_some() || command.no_headers || command.by.as_ref().is_some_and(|word| !word.is_empty()));
+                && (self.header.is_some()
+                    || command.omits_headers()
+                    || command.only_filter().as_ref().is_some_and(|word| !word.is_empty()));
             sink.record(Record::Listed(Listed {
                 resource: &resource,
                 has_namespaces,

@@ -4,7 +4,7 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 
 use crate::drill::kubectl::{Kubectl, Namespaces};
-use crate::drill::typed::{Reading, Typed};
+use crate::drill::typed::{self, Reading};
 
 /// The verbs offered as completions.
 const ANSWERED: [&str; 7] = ["get", "describe", "logs", "events", "top", "cluster-info", "version"];
@@ -27,10 +27,10 @@ impl Kubectl {
     pub fn complete(&self, line: &str) -> Vec<String> {
         let (before, last) = line.rsplit_once(' ').unwrap_or(("", line));
         let previous = before.trim_end().rsplit(' ').next().unwrap_or_default();
-        let typed = match Typed::read(before) {
+        let typed = match typed::read(before) {
             Reading::Kubectl(typed) => typed,
             // Incomplete commands such as `kubectl get pods -n` do not parse.
-            Reading::Wrong(_) => Typed::default(),
+            Reading::Wrong(_) => Box::default(),
             Reading::Program(_) => return matching(["kubectl"].iter().chain(&ANSWERED).map(|it| (*it).to_owned()), last),
         };
         if matches!(previous, "-n" | "--namespace") {
@@ -46,7 +46,7 @@ impl Kubectl {
             return matching(ANSWERED.map(str::to_owned), last);
         }
         let scope = self.scope(&typed);
-        match (typed.verb.as_str(), typed.args.first()) {
+        match (typed.verb.as_str(), typed.operands.first()) {
             ("logs", None) => matching(self.names(&Kind::Pod, scope), last),
             ("top", None) => matching(["nodes", "pods"].map(str::to_owned), last),
             ("get" | "describe", None) => {

@@ -1,5 +1,6 @@
 //! `kubectl describe`: descriptions as they were pasted, or else rebuilt from the objects.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 
 use crate::drill::answer::{Answer, Line, Outcome};
@@ -8,11 +9,10 @@ use crate::drill::kubectl::offers::Missing;
 use crate::drill::kubectl::tree::rebuilt_note;
 use crate::drill::kubectl::{Kubectl, Namespaces};
 use crate::drill::pasted::Form;
-use crate::drill::typed::Typed;
 
 impl Kubectl {
-    pub(super) fn describe(&self, typed: &Typed) -> Answer {
-        if typed.args.is_empty() {
+    pub(super) fn describe(&self, typed: &CommandLine) -> Answer {
+        if typed.operands.is_empty() {
             return Answer::failed(
                 "error: You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of supported resources.",
             );

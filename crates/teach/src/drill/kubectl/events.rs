@@ -1,5 +1,6 @@
 //! Events, taken from pasted lists or else from the end of descriptions.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::time::duration::human_duration;
@@ -10,7 +11,6 @@ use crate::drill::answer::{Answer, Line, Lines};
 use crate::drill::kubectl::offers::Missing;
 use crate::drill::kubectl::print::{Row, aligned};
 use crate::drill::kubectl::{Kubectl, Namespaces, sort};
-use crate::drill::typed::Typed;
 
 /// An event as a row.
 #[derive(Clone)]
@@ -25,15 +25,15 @@ const COLUMNS: [&str; 5] = ["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"];
 
 impl Kubectl {
     /// `kubectl events`, which capitalises kinds and prints the newest event last.
-    pub(super) fn events(&self, typed: &Typed) -> Answer {
+    pub(super) fn events(&self, typed: &CommandLine) -> Answer {
         let scope = self.scope(typed);
         let listed = self.listing(&Kind::Event, scope).is_some();
         let mut all = self.event_rows(scope);
-        if let Some((kind, name)) = typed.flag("for").and_then(|it| it.split_once('/')) {
+        if let Some((kind, name)) = typed.option("for").and_then(|it| it.split_once('/')) {
             let kind = Kind::parse(kind);
             all.retain(|it| it.cells[3].split_once('/').is_some_and(|(of, own)| Kind::parse(of) == kind && own == name));
         }
-        if let Some(types) = typed.flag("types") {
+        if let Some(types) = typed.option("types") {
             all.retain(|it| types.split(',').any(|kind| kind.eq_ignore_ascii_case(&it.cells[1])));
         }
         all.order_by_key(|it| std::cmp::Reverse(parse_age(it.cells[0].split(' ').next().unwrap_or_default())));
@@ -60,22 +60,22 @@ impl Kubectl {
     }
 
     /// `kubectl get events` when no event list was pasted.
-    pub(super) fn described_events(&self, typed: &Typed) -> Answer {
+    pub(super) fn described_events(&self, typed: &CommandLine) -> Answer {
         Self::event_table(&self.event_rows(self.scope(typed)), typed, false)
     }
 
-    fn event_table(all: &[EventRow], typed: &Typed, listed: bool) -> Answer {
+    fn event_table(all: &[EventRow], typed: &CommandLine, listed: bool) -> Answer {
         let missing = if listed { Vec::new() } else { vec![Missing::List { kind: Kind::Event, some: !all.is_empty() }] };
         if all.is_empty() {
             return Self::with_missing(Answer::default(), &missing);
         }
-        let everywhere = typed.is("all-namespaces").then_some("NAMESPACE");
+        let everywhere = typed.has("all-namespaces").then_some("NAMESPACE");
         let mut rows = vec![Row { cells: everywhere.into_iter().chain(COLUMNS).map(str::to_owned).collect(), at: None }];
         rows.extend(all.iter().map(|it| {
             let namespace = everywhere.map(|_| it.namespace.clone());
             Row { cells: namespace.into_iter().chain(it.cells.iter().cloned()).collect(), at: Some(it.at) }
         }));
-        if typed.is("no-headers") {
+        if typed.has("no-headers") {
             rows.remove(0);
         }
         Self::with_missing(Answer { lines: aligned(&rows), ..Answer::default() }, &missing)

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
@@ -15,7 +16,6 @@ use crate::drill::kubectl::targets::{exists, prefixed, resource, targets};
 use crate::drill::kubectl::tree::rebuilt_note;
 use crate::drill::kubectl::{Kubectl, Namespaces, serialize, sort};
 use crate::drill::pasted::{Form, Sighting};
-use crate::drill::typed::Typed;
 
 /// The result of looking up objects of one kind.
 #[derive(Debug, Default)]
@@ -29,8 +29,8 @@ pub(super) struct Found<'a> {
 }
 
 impl Kubectl {
-    pub(super) fn get(&self, typed: &Typed) -> Answer {
-        let how = typed.flag("output").unwrap_or_default();
+    pub(super) fn get(&self, typed: &CommandLine) -> Answer {
+        let how = typed.option("output").unwrap_or_default();
         if let Some(refusal) = refused_output(how) {
             return refusal;
         }
@@ -54,7 +54,7 @@ impl Kubectl {
         }
         // Names are prefixed if several kinds are printed. An empty list counts as printed, but a missing object does not.
         let printed = groups.iter().filter(|(_, names, found)| names.is_empty() || !found.all.is_empty()).count();
-        let with_kind = printed > 1 || typed.is("show-kind");
+        let with_kind = printed > 1 || typed.has("show-kind");
         let (mut answer, mut errors, mut missing) = (Answer::default(), Vec::new(), Vec::new());
         let mut objects = Vec::new();
         for (kind, _, mut found) in groups {
@@ -80,7 +80,7 @@ impl Kubectl {
         if !objects.is_empty() {
             answer.lines = self.objects_as(how, &objects, &mut missing, &mut answer.note);
             if answer.lines.is_empty() && errors.is_empty() {
-                let is_single = targets(&typed.args).is_ok_and(|all| matches!(all.as_slice(), [one] if one.name.is_some()));
+                let is_single = targets(&typed.operands).is_ok_and(|all| matches!(all.as_slice(), [one] if one.name.is_some()));
                 if let Some(rebuilt) = self.rebuilt(how, &objects, !is_single) {
                     missing.retain(|it| !matches!(it, Missing::Form { .. }));
                     return Self::with_missing(rebuilt, &missing);
@@ -95,7 +95,7 @@ impl Kubectl {
         if answer.lines.is_empty() && errors.is_empty() && missing.is_empty() {
             let none = match self.scope(typed) {
                 Namespaces::One(namespace)
-                    if targets(&typed.args).is_ok_and(|targets| targets.iter().all(|it| it.kind.namespaced() != Some(false))) =>
+                    if targets(&typed.operands).is_ok_and(|targets| targets.iter().all(|it| it.kind.namespaced() != Some(false))) =>
                 {
                     format!("No resources found in {namespace} namespace.")
                 }
@@ -111,19 +111,19 @@ impl Kubectl {
     }
 
     /// The requested kinds, each with the requested names and the lookup result. `Err` holds kubectl's error message.
-    pub(super) fn groups(&self, typed: &Typed) -> Result<Vec<(Kind, Vec<String>, Found<'_>)>, String> {
+    pub(super) fn groups(&self, typed: &CommandLine) -> Result<Vec<(Kind, Vec<String>, Found<'_>)>, String> {
         let mut groups: Vec<(Kind, Vec<String>, Found<'_>)> = Vec::new();
-        let selects = typed.flag("selector").is_some() || typed.flag("field-selector").is_some();
-        for it in targets(&typed.args)? {
+        let selects = typed.option("selector").is_some() || typed.option("field-selector").is_some();
+        for it in targets(&typed.operands)? {
             if !exists(&it.kind) && !self.pasted.sightings.iter().any(|seen| seen.kind == it.kind) {
-                let mut words = typed.args.iter().filter_map(|it| it.split('/').next()).flat_map(|it| it.split(','));
+                let mut words = typed.operands.iter().filter_map(|it| it.split('/').next()).flat_map(|it| it.split(','));
                 let word = words.rfind(|word| Kind::parse(word) == it.kind).unwrap_or_else(|| it.kind.name());
                 return Err(format!("error: the server doesn't have a resource type \"{word}\""));
             }
             if it.name.is_some() && selects {
                 return Err("error: name cannot be provided when a selector is specified".to_owned());
             }
-            if it.name.is_some() && typed.is("all-namespaces") {
+            if it.name.is_some() && typed.has("all-namespaces") {
                 return Err("error: a resource cannot be retrieved by name across all namespaces".to_owned());
             }
             match groups.last_mut() {
@@ -135,7 +135,7 @@ impl Kubectl {
         for (kind, names, found) in &mut groups {
             *found = if names.is_empty() { self.list(kind, scope) } else { self.named(kind, names, scope) };
             self.select(typed, found)?;
-            if let Some(by) = typed.flag("sort-by") {
+            if let Some(by) = typed.option("sort-by") {
                 sort::by(&mut found.all, by, &|it, column| self.cell(it, column));
             }
         }
@@ -191,12 +191,19 @@ impl Kubectl {
     }
 
     /// Prints objects of one kind as a table.
-    pub(super) fn table(&self, kind: &Kind, all: &[&Sighting], typed: &Typed, with_kind: bool, missing: &mut Vec<Missing>) -> Vec<Line> {
-        let columns = self.columns(kind, all, typed.flag("output") == Some("wide"));
-        let labels: Vec<&str> = typed.flags.iter().filter(|it| it.0 == "label-columns").flat_map(|it| it.1.split(',')).collect();
-        let (everywhere, show) = (typed.is("all-namespaces"), typed.is("show-labels"));
+    pub(super) fn table(
+        &self,
+        kind: &Kind,
+        all: &[&Sighting],
+        typed: &CommandLine,
+        with_kind: bool,
+        missing: &mut Vec<Missing>,
+    ) -> Vec<Line> {
+        let columns = self.columns(kind, all, typed.option("output") == Some("wide"));
+        let labels: Vec<&str> = typed.options.iter().filter(|it| it.0 == "label-columns").flat_map(|it| it.1.split(',')).collect();
+        let (everywhere, show) = (typed.has("all-namespaces"), typed.has("show-labels"));
         let mut rows = Vec::new();
-        if !typed.is("no-headers") {
+        if !typed.has("no-headers") {
             let first = everywhere.then_some("NAMESPACE");
             let own = labels.iter().map(|it| it.rsplit('/').next().unwrap_or_default().to_uppercase());
             let named = first.into_iter().chain(columns.iter().map(String::as_str)).map(str::to_owned);

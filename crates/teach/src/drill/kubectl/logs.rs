@@ -1,5 +1,6 @@
 //! `kubectl logs`: pasted logs, and kubectl's errors for containers that have no log.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 use porthole_base::pod_status::PodState;
 use porthole_base::time::Stamp;
@@ -13,7 +14,7 @@ use crate::drill::kubectl::get::object;
 use crate::drill::kubectl::offers::Missing;
 use crate::drill::kubectl::{Kubectl, Namespaces};
 use crate::drill::pasted::Form;
-use crate::drill::typed::{Reading, Typed};
+use crate::drill::typed::{self, Reading};
 
 /// The default `--tail` when pods are chosen by a selector. Source: `kubectl logs --help`.
 const SELECTOR_TAIL: &str = "10";
@@ -30,11 +31,11 @@ struct Log {
 }
 
 impl Kubectl {
-    pub(super) fn logs(&self, typed: &Typed) -> Answer {
+    pub(super) fn logs(&self, typed: &CommandLine) -> Answer {
         let scope = self.scope(typed);
-        let previous = typed.is("previous");
-        let Some(first) = typed.args.first() else {
-            if typed.flag("selector").is_some() {
+        let previous = typed.has("previous");
+        let Some(first) = typed.operands.first() else {
+            if typed.option("selector").is_some() {
                 return self.logs_of_selected(typed);
             }
             return Answer::failed(
@@ -70,7 +71,7 @@ impl Kubectl {
             }
         }
         let pod = self.cluster().pods.get(&object(&Kind::Pod, &name, scope));
-        let container = typed.flag("container").or_else(|| typed.args.get(1).map(String::as_str));
+        let container = typed.option("container").or_else(|| typed.operands.get(1).map(String::as_str));
         let all = pod.map_or_default(|pod| pod.containers.as_slice());
         if let Some(container) = container.filter(|it| !all.is_empty() && all.iter().all(|have| have.name != **it)) {
             return Answer::failed(&format!("error: container {container} is not valid for pod {name}"));
@@ -86,17 +87,17 @@ impl Kubectl {
             (None, _) => true,
         };
         if let Some(log) = of_pod.find(fits) {
-            if container.is_none() && all.len() > 1 && !typed.is("all-containers") {
+            if container.is_none() && all.len() > 1 && !typed.has("all-containers") {
                 head.push(defaulted(default.unwrap_or_default(), all));
             }
             let mut answer = self.shown(log.at);
-            for line in answer.lines.iter_mut().filter(|_| log.has_timestamps && !typed.is("timestamps")) {
+            for line in answer.lines.iter_mut().filter(|_| log.has_timestamps && !typed.has("timestamps")) {
                 let (time, rest) = line.text.split_once(' ').unwrap_or((&line.text, ""));
                 if Stamp::parse(time).is_some() {
                     line.text = rest.to_owned();
                 }
             }
-            if let Some(tail) = typed.flag("tail").and_then(|it| it.parse::<usize>().ok()) {
+            if let Some(tail) = typed.option("tail").and_then(|it| it.parse::<usize>().ok()) {
                 answer.lines.drain(..answer.lines.len().saturating_sub(tail));
             }
             answer.lines.splice(0..0, head.into_iter().map(|text| Line { text, at: None }));
@@ -120,7 +121,7 @@ impl Kubectl {
     fn selected_pods(&self, kind: &Kind, name: &str, scope: Namespaces<'_>) -> Option<Vec<String>> {
         let spec = self.cluster().graph.spec(&object(kind, name, scope))?;
         let selector = Some(Selector::new(spec.root.at("spec.selector")?)).filter(|it| !it.is_empty())?;
-        let typed = Typed { flags: vec![("selector", selector.to_string())], ..Typed::default() };
+        let typed = CommandLine { options: vec![("selector".into(), selector.to_string())], ..CommandLine::default() };
         let mut found = self.list(&Kind::Pod, scope);
         self.select(&typed, &mut found).ok()?;
         found.missing.is_empty().then(|| found.all.iter().map(|it| it.name.clone()).collect())
@@ -136,23 +137,23 @@ impl Kubectl {
     }
 
     /// The concatenated logs of all pods that match the label selector.
-    fn logs_of_selected(&self, typed: &Typed) -> Answer {
+    fn logs_of_selected(&self, typed: &CommandLine) -> Answer {
         let mut found = self.list(&Kind::Pod, self.scope(typed));
         if let Err(message) = self.select(typed, &mut found) {
             return Answer::failed(&message);
         }
         let (mut answer, mut missing) = (Answer::default(), found.missing);
         for it in &found.all {
-            let mut one = Typed { args: vec![it.name.clone()], ..typed.clone() };
-            one.flags.retain(|it| it.0 != "selector");
-            if typed.flag("tail").is_none() {
-                one.flags.push(("tail", SELECTOR_TAIL.to_owned()));
+            let mut one = CommandLine { operands: vec![it.name.clone()], ..typed.clone() };
+            one.options.retain(|it| it.0 != "selector");
+            if typed.option("tail").is_none() {
+                one.options.push(("tail".into(), SELECTOR_TAIL.to_owned()));
             }
             let mut log = self.logs(&one);
             if log.outcome == Outcome::Shown {
                 answer.lines.append(&mut log.lines);
             } else {
-                missing.push(Missing::Log { pod: it.name.clone(), previous: typed.is("previous") });
+                missing.push(Missing::Log { pod: it.name.clone(), previous: typed.has("previous") });
             }
         }
         Self::with_missing(answer, &missing)
@@ -177,13 +178,13 @@ impl Kubectl {
             }
         }
         for run in &self.pasted.runs {
-            let Reading::Kubectl(typed) = Typed::read(&run.command) else { continue };
-            let Some(pod) = typed.args.first().filter(|_| typed.verb == "logs" && typed.pipes.is_empty()) else { continue };
-            if here(typed.flag("namespace")) {
+            let Reading::Kubectl(typed) = typed::read(&run.command) else { continue };
+            let Some(pod) = typed.operands.first().filter(|_| typed.verb == "logs" && typed.pipes.is_empty()) else { continue };
+            if here(typed.option("namespace")) {
                 let pod = pod.trim_start_matches("pods/").trim_start_matches("pod/").to_owned();
-                let container = typed.flag("container").or_else(|| typed.args.get(1).map(String::as_str)).map(str::to_owned);
+                let container = typed.option("container").or_else(|| typed.operands.get(1).map(String::as_str)).map(str::to_owned);
                 logs.retain(|it| !run.output.has(it.at.text, it.at.from));
-                logs.push(Log { pod, container, previous: typed.is("previous"), has_timestamps: typed.is("timestamps"), at: run.output });
+                logs.push(Log { pod, container, previous: typed.has("previous"), has_timestamps: typed.has("timestamps"), at: run.output });
             }
         }
         logs

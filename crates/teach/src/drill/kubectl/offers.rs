@@ -8,7 +8,7 @@ use porthole_model::provenance::COLLECTOR_LOG_OPTIONS;
 use crate::drill::answer::{Answer, Outcome};
 use crate::drill::kubectl::Kubectl;
 use crate::drill::pasted::{Form, Run, Sighting};
-use crate::drill::typed::{Reading, Typed};
+use crate::drill::typed::{self, Reading};
 
 /// Requested data that is not in the texts.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,7 +93,7 @@ impl Kubectl {
     /// The commands that reproduce the pasted outputs.
     pub(crate) fn commands(&self) -> Vec<String> {
         let mut all: Vec<String> = Vec::new();
-        let runs = self.pasted.runs.iter().filter(|run| matches!(Typed::read(&run.command), Reading::Kubectl(_)));
+        let runs = self.pasted.runs.iter().filter(|run| matches!(typed::read(&run.command), Reading::Kubectl(_)));
         let files = self.pasted.sightings.iter().filter(|it| self.run_with(it.at.text, it.at.from).is_none());
         for command in runs.map(|run| run.command.clone()).chain(files.map(|it| self.command_for(it))) {
             if !all.contains(&command) {

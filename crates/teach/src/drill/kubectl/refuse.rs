@@ -1,11 +1,12 @@
 //! Commands that are not simulated: those that modify the cluster, need a live cluster, or are unknown.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::phrase;
 
 use crate::drill::answer::{Answer, Line, Outcome};
 use crate::drill::kubectl::Kubectl;
 use crate::drill::kubectl::offers::Missing;
-use crate::drill::typed::{Reading, Typed, VERBS};
+use crate::drill::typed::{self, Reading, VERBS};
 
 /// Commands that change the cluster.
 const MUTATING: &[&str] = &[
@@ -33,14 +34,14 @@ const LIVE: &[&str] = &["attach", "exec", "port-forward", "proxy", "cp", "debug"
 
 impl Kubectl {
     /// Handles every verb that does not look up objects.
-    pub(super) fn refuse(&self, typed: &Typed) -> Answer {
+    pub(super) fn refuse(&self, typed: &CommandLine) -> Answer {
         let verb = typed.verb.as_str();
         // For `version`, `cluster-info` or `auth can-i …`, a pasted run with different flags is close enough.
-        let alike = self.pasted.runs.iter().rev().find(|run| match Typed::read(&run.command) {
-            Reading::Kubectl(it) => it.verb == verb && it.args == typed.args,
+        let alike = self.pasted.runs.iter().rev().find(|run| match typed::read(&run.command) {
+            Reading::Kubectl(it) => it.verb == verb && it.operands == typed.operands,
             _ => false,
         });
-        let restarts = verb == "rollout" && !matches!(typed.args.first().map(String::as_str), Some("status" | "history"));
+        let restarts = verb == "rollout" && !matches!(typed.operands.first().map(String::as_str), Some("status" | "history"));
         if let Some(run) = alike.filter(|_| !restarts && !MUTATING.contains(&verb)) {
             return self.shown(run.output);
         }
@@ -79,7 +80,7 @@ impl Kubectl {
             }
             return answer;
         }
-        let command = [&["kubectl", verb], typed.args.iter().map(String::as_str).collect::<Vec<_>>().as_slice()].concat().join(" ");
+        let command = [&["kubectl", verb], typed.operands.iter().map(String::as_str).collect::<Vec<_>>().as_slice()].concat().join(" ");
         Self::with_missing(Answer::default(), &[Missing::Output(command)])
     }
 
@@ -99,8 +100,8 @@ impl Kubectl {
 }
 
 /// Adds a note if the command uses a flag, such as `--watch`, that has no effect in a drill.
-pub(super) fn noted(typed: &Typed, mut answer: Answer) -> Answer {
-    if answer.outcome == Outcome::Shown && answer.note.en.is_empty() && ["watch", "follow", "watch-only"].iter().any(|it| typed.is(it)) {
+pub(super) fn noted(typed: &CommandLine, mut answer: Answer) -> Answer {
+    if answer.outcome == Outcome::Shown && answer.note.en.is_empty() && ["watch", "follow", "watch-only"].iter().any(|it| typed.has(it)) {
         answer.note = phrase!("This drill is a snapshot, so the output will not update.", "这里不会有变化：输出来自同一时刻。");
     }
     answer

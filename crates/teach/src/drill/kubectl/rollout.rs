@@ -1,6 +1,7 @@
 //! `kubectl rollout status` and `kubectl rollout history`, derived from lists and descriptions.
 //! Source of the messages: `rollout_status.go` and `history.go` in k8s.io/kubectl.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 
@@ -8,12 +9,11 @@ use crate::drill::answer::{Answer, Line};
 use crate::drill::kubectl::targets::{prefixed, targets};
 use crate::drill::kubectl::{Kubectl, Namespaces};
 use crate::drill::pasted::{Form, Sighting};
-use crate::drill::typed::Typed;
 
 impl Kubectl {
     /// The answer for one workload; `None` if the outputs show too little of it.
-    pub(super) fn rollout(&self, typed: &Typed) -> Option<Answer> {
-        let (action, rest) = typed.args.split_first()?;
+    pub(super) fn rollout(&self, typed: &CommandLine) -> Option<Answer> {
+        let (action, rest) = typed.operands.split_first()?;
         let named = targets(rest).ok()?;
         let [target] = named.as_slice() else { return None };
         let scope = self.scope(typed);
@@ -26,7 +26,7 @@ impl Kubectl {
             ("status", Kind::Deployment) => self.deployment_status(workload, scope),
             ("status", Kind::DaemonSet) => self.daemon_set_status(workload),
             ("status", Kind::StatefulSet) => self.stateful_set_status(workload),
-            ("history", Kind::Deployment) if typed.flag("revision").is_none() => self.deployment_history(workload, scope),
+            ("history", Kind::Deployment) if typed.option("revision").is_none() => self.deployment_history(workload, scope),
             _ => None,
         }
     }

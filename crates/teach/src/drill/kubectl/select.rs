@@ -1,5 +1,6 @@
 //! Label and field selectors.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::pod_status::phase_of;
@@ -9,12 +10,11 @@ use crate::drill::kubectl::get::Found;
 use crate::drill::kubectl::offers::Missing;
 use crate::drill::kubectl::targets::versioned_resource;
 use crate::drill::pasted::{Form, Sighting};
-use crate::drill::typed::Typed;
 
 impl Kubectl {
     /// Removes the objects that the selectors do not match. `Err` holds the API server's error message.
-    pub(super) fn select(&self, typed: &Typed, found: &mut Found<'_>) -> Result<(), String> {
-        if let Some(selector) = typed.flag("selector") {
+    pub(super) fn select(&self, typed: &CommandLine, found: &mut Found<'_>) -> Result<(), String> {
+        if let Some(selector) = typed.option("selector") {
             let before = found.all.len();
             let mut unknown = 0;
             found.all.retain(|sighting| match self.labels(sighting) {
@@ -28,13 +28,13 @@ impl Kubectl {
                 found.missing.push(Missing::Labels { all: unknown == before });
             }
         }
-        let fields = typed.flag("field-selector").unwrap_or_default();
+        let fields = typed.option("field-selector").unwrap_or_default();
         for part in fields.split(',').filter(|it| !it.is_empty()) {
             let not = part.contains("!=");
             let (field, value) =
                 part.split_once("!=").or_else(|| part.split_once("==")).or_else(|| part.split_once('=')).unwrap_or((part, ""));
             if let Some(it) = found.all.iter().find(|it| self.field(it, field).is_none()) {
-                let (resource, labels) = (versioned_resource(&it.kind), typed.flag("selector").unwrap_or_default());
+                let (resource, labels) = (versioned_resource(&it.kind), typed.option("selector").unwrap_or_default());
                 return Err(format!(
                     "Error from server (BadRequest): Unable to find \"{resource}\" that match label selector \"{labels}\", \
                     field selector \"{fields}\": field label not supported: {field}"

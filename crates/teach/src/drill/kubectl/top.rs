@@ -1,5 +1,6 @@
 //! `kubectl top`: the usage of nodes and pods.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 
@@ -9,11 +10,10 @@ use crate::drill::kubectl::print::{Row, aligned};
 use crate::drill::kubectl::select::of_row;
 use crate::drill::kubectl::{Kubectl, Namespaces, sort};
 use crate::drill::pasted::{Form, Sighting};
-use crate::drill::typed::Typed;
 
 impl Kubectl {
-    pub(super) fn top(&self, typed: &Typed) -> Answer {
-        let Some((what, names)) = typed.args.split_first() else {
+    pub(super) fn top(&self, typed: &CommandLine) -> Answer {
+        let Some((what, names)) = typed.operands.split_first() else {
             return Answer::refused(phrase!(
                 "Specify a resource: `kubectl top nodes` or `kubectl top pods`.",
                 "请指定资源：`kubectl top nodes` 或 `kubectl top pods`。"
@@ -23,7 +23,7 @@ impl Kubectl {
         if !matches!(kind, Kind::Pod | Kind::Node) {
             return Answer::failed(&format!("error: unknown command \"{what}\"\nSee 'kubectl top -h' for help and examples"));
         }
-        let by = typed.flag("sort-by").unwrap_or_default();
+        let by = typed.option("sort-by").unwrap_or_default();
         if !matches!(by, "" | "cpu" | "memory") {
             return Answer::failed("error: --sort-by accepts only cpu or memory");
         }
@@ -35,13 +35,13 @@ impl Kubectl {
                     || scope == Namespaces::All
                     || scope == Namespaces::One(self.id(it).namespace.as_deref().unwrap_or_default()))
                 && (names.is_empty() || names.contains(&it.name))
-                && (of_row(it, "POD").is_some() == typed.is("containers"))
+                && (of_row(it, "POD").is_some() == typed.has("containers"))
         };
         let mut all: Vec<&Sighting> = self.pasted.sightings.iter().filter(here).collect();
         let Some(Form::Usage(columns, _)) = all.first().map(|it| &it.form) else {
             return Self::with_missing(Answer::default(), &[Missing::Usage(kind)]);
         };
-        let everywhere = typed.is("all-namespaces") && kind == Kind::Pod;
+        let everywhere = typed.has("all-namespaces") && kind == Kind::Pod;
         let columns: Vec<&String> = columns.iter().filter(|it| *it != "NAMESPACE").collect();
         sort::by(&mut all, by, &|it, column| of_row(it, column).map(str::to_owned));
         let head = everywhere.then_some("NAMESPACE").into_iter().chain(columns.iter().map(|it| it.as_str())).map(str::to_owned);
@@ -51,7 +51,7 @@ impl Kubectl {
             let cells = columns.iter().map(|column| of_row(it, column).unwrap_or_default().to_owned());
             Row { cells: namespace.into_iter().chain(cells).collect(), at: Some(it.at) }
         }));
-        if typed.is("no-headers") {
+        if typed.has("no-headers") {
             rows.remove(0);
         }
         Answer { lines: aligned(&rows), ..Answer::default() }

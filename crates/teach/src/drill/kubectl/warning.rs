@@ -1,11 +1,11 @@
 //! The warning that the API server sends with Endpoints since Kubernetes 1.33.
 
+use porthole_base::command_line::CommandLine;
 use porthole_base::kind::Kind;
 
 use crate::drill::answer::{Answer, Line, Outcome};
 use crate::drill::kubectl::Kubectl;
 use crate::drill::kubectl::targets::targets;
-use crate::drill::typed::Typed;
 
 const ENDPOINTS: &str = "Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice";
 
@@ -17,9 +17,9 @@ pub(super) fn without_warning(mut answer: Answer) -> Answer {
 
 impl Kubectl {
     /// Puts the warning above an answer about Endpoints, if this cluster sends it.
-    pub(super) fn with_warning(&self, typed: &Typed, mut answer: Answer) -> Answer {
+    pub(super) fn with_warning(&self, typed: &CommandLine, mut answer: Answer) -> Answer {
         let reads_endpoints = matches!(typed.verb.as_str(), "get" | "describe")
-            && targets(&typed.args).is_ok_and(|all| all.iter().any(|it| it.kind == Kind::Endpoints));
+            && targets(&typed.operands).is_ok_and(|all| all.iter().any(|it| it.kind == Kind::Endpoints));
         if reads_endpoints && answer.outcome == Outcome::Shown && answer.lines.iter().all(|it| it.text != ENDPOINTS) && self.warns() {
             answer.lines.insert(0, Line { text: ENDPOINTS.to_owned(), at: None });
         }

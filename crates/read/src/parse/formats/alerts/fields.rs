@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
+use porthole_base::strings::is_name;
 
-use crate::parse::cell::is_name;
 use crate::parse::format::Sink;
 use crate::parse::formats::alerts::Alert;
 use crate::parse::log::said::truncate;

@@ -11,8 +11,8 @@
 use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
+use porthole_base::strings::is_name;
 
-use crate::parse::cell::is_name;
 use crate::parse::record::LogOf;
 use crate::parse::stated::Stated;
 

@@ -9,11 +9,12 @@
 
 use std::rc::Rc;
 
+use porthole_base::command_line::CommandLine;
+use porthole_base::kind::plural;
 use porthole_base::span::Span;
 
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part, Reading, Sink};
-use crate::parse::kubectl_command::{KubectlCommand, plural};
 use crate::parse::record::Record;
 use crate::parse::table::header::header;
 use crate::parse::table::reading::TableReading;
@@ -97,7 +98,9 @@ impl Related {
 
     /// Starts reading another program's list.
     pub(crate) fn list(kind: &str, program: &'static str, look: Lookahead<'_>, context: &Context) -> Self {
-        let command = KubectlCommand { verb: "get".to_owned(), resources: vec![plural(kind)], filtered: true, ..KubectlCommand::default() };
+        // The list has only some objects of its kind, like that of `get -f`.
+        let options = vec![("filename".into(), String::new())];
+        let command = CommandLine { verb: "get".to_owned(), resources: vec![plural(kind)], options, ..CommandLine::default() };
         let context = Context { asked: Rc::new(command), ..context.clone() };
         Self { table: Box::new(TableReading::with_header(look, &context)), above: 0, program }
     }

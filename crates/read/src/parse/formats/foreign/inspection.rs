@@ -23,7 +23,7 @@ impl Inspection {
     /// `None` for other commands, and for a listing that a pipe may have shortened.
     pub(super) fn of(context: &Context) -> Option<Self> {
         let is_exec = context.asked.verb == "exec";
-        if !is_exec && !matches!(context.asked.program.as_str(), "ls" | "ll" | "ss" | "netstat" | "lsof") {
+        if !is_exec && !matches!(context.asked.launcher.as_str(), "ls" | "ll" | "ss" | "netstat" | "lsof") {
             return None;
         }
         let command = &context.typed.command;

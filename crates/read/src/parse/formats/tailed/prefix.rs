@@ -11,9 +11,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use porthole_base::strings::{has_random_end, without_ordinal};
+use porthole_base::strings::{has_random_end, is_name, without_ordinal};
 
-use crate::parse::cell::is_name;
 use crate::parse::log::clock::matches_pattern;
 use crate::parse::log::shapes::json::Pairs;
 
