@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_base::template::slots;
 use porthole_catalogue::entries::{entries, entry};
-use porthole_catalogue::entry::{Command, Entry, EntryText, Harm, slots};
+use porthole_catalogue::entry::{Command, Entry, EntryText, Harm};
 use porthole_catalogue::{Circumstances, find, slot_names};
 use porthole_diagnose::rules::RULES;
 

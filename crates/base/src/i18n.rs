@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::CHECKED;
 use crate::placeholders::as_rendered;
+use crate::template::{fill, slots};
 
 /// A supported language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -102,6 +103,7 @@ impl Phrase {
     pub fn from_template(joined: &str, values: &[&dyn Display]) -> Self {
         let mut parts = joined.split(SEPARATOR);
         let (en, zh) = (&as_rendered(parts.next().unwrap_or_default()), &as_rendered(parts.next().unwrap_or_default()));
+        assert!(!CHECKED || parts.clone().all(|name| slots(en).any(|(slot, _)| slot == name)), "a slot takes no format options: {en}");
         let value = |slot: &str| parts.clone().position(|name| name == slot).and_then(|at| values.get(at));
         Self { en: fill(en, &|slot| value(slot).map(|it| it.to_string())), zh: fill(zh, &|slot| value(slot).map(|it| format!("{it:#}"))) }
     }
@@ -111,41 +113,6 @@ impl Phrase {
         let en = name.into();
         Self { zh: en.clone(), en }
     }
-}
-
-/// Replaces each `{name}`; the macro has checked that there is a value for it.
-pub fn fill(template: &str, value: &dyn Fn(&str) -> Option<String>) -> String {
-    let mut out = String::with_capacity(template.len() + 16);
-    let mut rest = template;
-    let mut is_singular = false;
-    while let Some((before, after)) = rest.split_once('{') {
-        let (name, after) = after.split_once('}').unwrap_or((after, ""));
-        push_inflected(&mut out, before, is_singular);
-        let value = value(name);
-        assert!(!CHECKED || value.is_some(), "`{{{name}}}` takes no format options");
-        if let Some(value) = value {
-            if !value.is_empty() && value.bytes().all(|it| it.is_ascii_digit() || it == b',') {
-                is_singular = value == "1";
-            }
-            out += &value;
-        }
-        rest = after;
-    }
-    push_inflected(&mut out, rest, is_singular);
-    out
-}
-
-/// Appends `words` with each `‹singular|plural›` resolved.
-fn push_inflected(out: &mut String, mut words: &str, is_singular: bool) {
-    while let Some((before, after)) = words.split_once('‹')
-        && let Some((forms, after)) = after.split_once('›')
-        && let Some((singular, plural)) = forms.split_once('|')
-    {
-        out.push_str(before);
-        out.push_str(if is_singular { singular } else { plural });
-        words = after;
-    }
-    out.push_str(words);
 }
 
 /// Formats a number with thousands separators if it has five digits or more: `8000`, `65,301`.

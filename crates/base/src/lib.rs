@@ -9,6 +9,7 @@
 //! | What did the user type? | `command_line` |
 //! | Does this line suggest a failure, and how strongly? | `failure` |
 //! | What does a pod's STATUS mean? | `pod_status` |
+//! | How is a template filled in? | `template` |
 //! | How long is `1m0.5s`? | `time::duration` |
 
 pub mod command_line;
@@ -25,6 +26,7 @@ pub mod shell;
 pub mod shell_kind;
 pub mod span;
 pub mod strings;
+pub mod template;
 pub mod time;
 pub mod tree;
 pub mod visible;

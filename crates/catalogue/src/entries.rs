@@ -3,8 +3,9 @@
 use std::sync::{LazyLock, OnceLock};
 
 use porthole_base::i18n::Phrase;
+use porthole_base::template::fill;
 
-use crate::entry::{Command, Entry, EntryText, Harm, fill_slots};
+use crate::entry::{Command, Entry, EntryText, Harm};
 use crate::index::Index;
 use crate::schema::{Definition, Group, LastResort, Next, PullFailure, Role, Severity, Site, Speaker, Speakers, Tag, Texts, Variant, When};
 
@@ -120,18 +121,7 @@ impl Entry {
 
     /// The words on the arrow of a call that fails with this error.
     pub fn call_label(&self, value: &dyn Fn(&str) -> Option<String>) -> Option<Phrase> {
-        self.definition()?.call_label.as_ref().map(|[en, zh]| Phrase { en: fill_slots(en, value), zh: fill_slots(zh, value) })
-    }
-
-    /// The templates of the words that it declares for a card. A variant with another title has its own.
-    pub fn brief(&self) -> Option<[&'static str; 2]> {
-        let definition = self.definition()?;
-        let [en, zh] = if definition.en.as_ref()?.title == self.en.title {
-            definition.brief.as_ref()?
-        } else {
-            definition.variants.iter().filter(|variant| variant.en.title == self.en.title).find_map(|variant| variant.brief.as_ref())?
-        };
-        Some([en, zh])
+        self.definition()?.call_label.as_ref().map(|[en, zh]| Phrase { en: fill(en, value), zh: fill(zh, value) })
     }
 
     /// Its class, if it is the cause of a failed image pull.
@@ -163,7 +153,13 @@ impl Entry {
 fn to_variant(definition: &'static Definition, variant: &'static Variant) -> Entry {
     let entry = to_entry(definition);
     let next = if variant.next.is_empty() { entry.next.clone() } else { variant.next.iter().map(to_command).collect() };
-    Entry { en: to_text(&variant.en), zh: to_text(&variant.zh), next, ..entry }
+    // A variant with another title needs its own words for a card.
+    let brief = if variant.en.title == entry.en.title { entry.brief } else { variant.brief.as_ref().map(to_templates) };
+    Entry { en: to_text(&variant.en), zh: to_text(&variant.zh), brief, next, ..entry }
+}
+
+fn to_templates([en, zh]: &'static [String; 2]) -> [&'static str; 2] {
+    [en, zh]
 }
 
 fn to_text(texts: &'static Texts) -> EntryText {
@@ -192,6 +188,7 @@ fn to_entry(definition: &'static Definition) -> Entry {
         not: list(&definition.unless),
         en: definition.en.as_ref().map_or_default(to_text),
         zh: definition.zh.as_ref().map_or_default(to_text),
+        brief: definition.brief.as_ref().map(to_templates),
         next: definition.next.iter().map(to_command).collect(),
         sample: Vec::new(),
     }

@@ -1,7 +1,7 @@
 //! An entry of the catalogue.
 
 use porthole_base::i18n::Phrase;
-use porthole_base::strings::MASK;
+use porthole_base::template::{fill, slots};
 
 use crate::pattern::is_chinese;
 
@@ -48,6 +48,8 @@ pub struct Entry {
     pub not: Vec<&'static str>,
     pub en: EntryText,
     pub zh: EntryText,
+    /// The templates of the words that it declares for a card.
+    pub brief: Option<[&'static str; 2]>,
     /// The commands to run next.
     pub next: Vec<Command>,
     /// Sample messages. Empty in the embedded catalogue, which omits them.
@@ -81,7 +83,7 @@ pub struct Command {
 impl Entry {
     /// One of the texts in both languages, with the slots filled in.
     pub fn phrase(&self, part: fn(&EntryText) -> &'static str, value: &dyn Fn(&str) -> Option<String>) -> Phrase {
-        Phrase { en: fill_slots(part(&self.en), value), zh: remove_spaces_in_chinese(&fill_slots(part(&self.zh), value)) }
+        Phrase { en: fill(part(&self.en), value), zh: remove_spaces_in_chinese(&fill(part(&self.zh), value)) }
     }
 
     /// Whether the texts never use this slot without a default.
@@ -89,37 +91,6 @@ impl Entry {
         let texts = [&self.en, &self.zh].into_iter().flat_map(|it| [it.title, it.why, it.fix]);
         !texts.flat_map(slots).any(|(name, has_default)| name == slot && !has_default)
     }
-}
-
-/// Replaces each `{slot}` with its value. `{slot|default}` uses the default if there is no value.
-pub fn fill_slots(template: &str, value: &dyn Fn(&str) -> Option<String>) -> String {
-    let mut out = String::with_capacity(template.len() + 32);
-    let mut rest = template;
-    while let Some((before, after)) = rest.split_once('{') {
-        out.push_str(before);
-        let Some((slot, after)) = after.split_once('}') else {
-            out.push('{');
-            rest = after;
-            continue;
-        };
-        let (name, default) = slot.split_once('|').unwrap_or((slot, ""));
-        if name.is_empty() || !name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') {
-            // A brace of a command, such as `{.status}` of a JSONPath.
-            out.push('{');
-            out.push_str(slot);
-            out.push('}');
-        } else {
-            out.push_str(&value(name).filter(|it| default.is_empty() || has_content(it)).unwrap_or_else(|| default.to_owned()));
-        }
-        rest = after;
-    }
-    out.push_str(rest);
-    out
-}
-
-/// Whether a value is more than stray punctuation or a mask. The root path, a wildcard and placeholders count.
-fn has_content(value: &str) -> bool {
-    value != MASK && value.chars().any(|c| c.is_alphanumeric() || matches!(c, '/' | '*' | '…'))
 }
 
 /// Removes spaces between Chinese characters. They appear when a slot meant for a Latin name is filled with Chinese text.
@@ -133,14 +104,4 @@ pub fn remove_spaces_in_chinese(text: &str) -> String {
         }
     }
     out
-}
-
-/// The slots that a template uses, each with whether it has a default.
-pub fn slots(template: &str) -> impl Iterator<Item = (&str, bool)> {
-    let slot = |part: &'_ str| -> Option<usize> { part.find('}') };
-    template.split('{').skip(1).filter_map(move |part| part.get(..slot(part)?)).filter_map(|slot| {
-        let (name, default) = slot.split_once('|').unwrap_or((slot, ""));
-        let named = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
-        named.then_some((name, !default.is_empty()))
-    })
 }

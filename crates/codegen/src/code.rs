@@ -6,6 +6,7 @@ use std::fmt::Display;
 use std::path::PathBuf;
 
 use porthole_base::sentences::{MAX_BRIEF_CHARS, sentences};
+use porthole_base::template::slots;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -71,7 +72,7 @@ fn check_languages(en: &str, zh: &str, english_only: &[String]) -> Result<()> {
     if en.trim().is_empty() || zh.trim().is_empty() {
         return Err(format!("a language is missing: en: {en:?}, zh: {zh:?}").into());
     }
-    if values(en) != values(zh).into_iter().chain(english_only.iter().map(String::as_str)).collect() {
+    if slot_names(en) != slot_names(zh).into_iter().chain(english_only.iter().map(String::as_str)).collect() {
         return Err(format!("the languages use different values: en: {en:?}, zh: {zh:?}").into());
     }
     Ok(())
@@ -92,11 +93,7 @@ pub fn check_brief(title: &str, [en, zh]: [&str; 2]) -> Result<()> {
 }
 
 fn slot_names(template: &str) -> BTreeSet<&str> {
-    values(template).into_iter().filter_map(|slot| slot.split('|').next()).collect()
-}
-
-fn values(template: &str) -> BTreeSet<&str> {
-    template.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0)).collect()
+    slots(template).map(|(name, _)| name).collect()
 }
 
 /// A string literal for a value that must not be empty.

@@ -6,6 +6,7 @@ pub(crate) mod hazard;
 pub(crate) mod phase;
 
 use porthole_catalogue::chain::Chain;
+use porthole_catalogue::entry::Entry;
 use porthole_catalogue::schema::{Site, Tag};
 use porthole_model::cluster::Cluster;
 use porthole_model::identity::whole_of;
@@ -90,6 +91,11 @@ pub(crate) struct FailingCall {
 }
 
 impl Candidate {
+    /// Whether this entry has matched its message, as the wrapper or as the cause.
+    pub(crate) fn is_read_by(&self, entry: &Entry) -> bool {
+        self.reading.as_ref().is_some_and(|reading| reading.chain.outer.entry.id == entry.id || reading.chain.cause().entry.id == entry.id)
+    }
+
     /// All its objects, the subject first.
     pub(crate) fn objects(&self) -> impl Iterator<Item = &ObjectRef> + Clone {
         std::iter::once(&self.subject).chain(&self.also)

@@ -4,16 +4,18 @@ pub(crate) mod duration;
 pub(crate) mod entry_fix;
 pub(crate) mod entry_title;
 pub(crate) mod short_why;
+pub(crate) mod template;
 
 use std::borrow::Cow;
 
 use porthole_base::i18n::{Phrase, Text};
-use porthole_catalogue::entry::{Entry, EntryText, slots};
+use porthole_base::template::slots;
+use porthole_catalogue::entry::Entry;
 use porthole_model::graph::Port;
 use porthole_model::object_ref::{NAME, NODE, POD};
 
 use crate::command::Command;
-use crate::texts::GUESSES;
+use crate::wording::template::{DeclaredText, Source, Template};
 
 /// A text of the YAML file that the calling module imports as `texts`, with a value for each slot: `say!(title, name, n = pods.len())`.
 macro_rules! say {
@@ -26,7 +28,7 @@ macro_rules! say {
     ($key:ident $(, $slot:ident $(= $value:expr)?)* $(,)?) => {{
         let _ = texts::$key { $($slot: ()),* };
         $crate::wording::Wording::new(
-            texts::$key(),
+            texts::$key().into(),
             &[$((stringify!($slot), &$crate::wording::say!(@value $slot $($value)?))),*],
         )
     }};
@@ -49,10 +51,8 @@ pub enum Wording {
     Unknown(Noun),
     /// The words for a pod with a generated name. They also replace the noun "pod" before their slot.
     Object(Box<Self>),
-    /// A text of a rule or a stage.
-    Template([&'static str; 2], Values),
-    /// A text of a catalogue entry. Its slots can have defaults.
-    Entry([&'static str; 2], Values),
+    /// A text of a rule, a stage or the catalogue.
+    Template(Template, Values),
     /// A text whose commands contain these values, which need quotes in a shell.
     Quoting(Box<Self>, Vec<String>),
     Joined(Joint, Box<[Self; 2]>),
@@ -90,8 +90,8 @@ pub enum Joint {
 
 impl Wording {
     /// [`say!`] expands to this.
-    pub(crate) fn new(text: Text, values: &[(&'static str, &dyn Worded)]) -> Self {
-        Self::Template([text.en(), text.zh()], values.iter().map(|(slot, value)| (*slot, value.wording().in_slot(slot))).collect())
+    pub(crate) fn new(template: Template, values: &[(&'static str, &dyn Worded)]) -> Self {
+        Self::Template(template, values.iter().map(|(slot, value)| (*slot, value.wording().in_slot(slot))).collect())
     }
 
     pub(crate) fn value(value: impl Into<String>) -> Self {
@@ -108,19 +108,27 @@ impl Wording {
         }
     }
 
-    /// One text of an entry, with the values of the slots that it uses.
-    pub(crate) fn of_entry(entry: &Entry, part: fn(&EntryText) -> &'static str, value: &dyn Fn(&str) -> Option<Self>) -> Self {
-        Self::of_templates([part(&entry.en), part(&entry.zh)], value)
+    pub(crate) fn entry_title(entry: &'static Entry, value: &dyn Fn(&str) -> Option<Self>) -> Self {
+        Self::of_catalogue(Template { texts: [entry.en.title, entry.zh.title], source: Source::EntryTitle(entry) }, value)
     }
 
-    /// A text of the catalogue, in English and in Chinese.
-    pub(crate) fn of_templates(templates: [&'static str; 2], value: &dyn Fn(&str) -> Option<Self>) -> Self {
-        let mut names: Vec<&str> = templates.into_iter().flat_map(slots).map(|(name, _)| name).collect();
+    pub(crate) fn entry_why(entry: &'static Entry, value: &dyn Fn(&str) -> Option<Self>) -> Self {
+        Self::of_catalogue(Template { texts: [entry.en.why, entry.zh.why], source: Source::EntryWhy(entry) }, value)
+    }
+
+    /// Any other text of the catalogue, in English and in Chinese.
+    pub(crate) fn of_templates(texts: [&'static str; 2], value: &dyn Fn(&str) -> Option<Self>) -> Self {
+        Self::of_catalogue(Template { texts, source: Source::Catalogue }, value)
+    }
+
+    /// Takes the values of the slots that the template uses.
+    fn of_catalogue(template: Template, value: &dyn Fn(&str) -> Option<Self>) -> Self {
+        let mut names: Vec<&str> = template.texts.into_iter().flat_map(slots).map(|(name, _)| name).collect();
         names.sort_unstable();
         names.dedup();
-        match templates {
+        match template.texts {
             ["", _] => Self::Empty,
-            _ => Self::Entry(templates, names.into_iter().filter_map(|name| Some((name, value(name)?))).collect()),
+            _ => Self::Template(template, names.into_iter().filter_map(|name| Some((name, value(name)?))).collect()),
         }
     }
 
@@ -132,7 +140,7 @@ impl Wording {
     pub(crate) fn has_value(&self, test: &dyn Fn(&str, &str) -> bool) -> bool {
         match self {
             Self::Value(value) => test("", value),
-            Self::Template(_, values) | Self::Entry(_, values) => {
+            Self::Template(_, values) => {
                 values.iter().any(|(slot, value)| if let Self::Value(text) = value { test(slot, text) } else { value.has_value(test) })
             }
             Self::Joined(_, parts) => parts.iter().any(|part| part.has_value(test)),
@@ -145,8 +153,8 @@ impl Wording {
     /// Whether a rule or a stage lists any part of it under `guesses`.
     pub(crate) fn is_guess(&self) -> bool {
         match self {
-            Self::Template([english, _], _) if GUESSES.binary_search(english).is_ok() => true,
-            Self::Template(_, values) | Self::Entry(_, values) => values.iter().any(|(_, value)| value.is_guess()),
+            Self::Template(template, _) if template.declared().is_some_and(|declared| declared.is_guess) => true,
+            Self::Template(_, values) => values.iter().any(|(_, value)| value.is_guess()),
             Self::Joined(_, parts) => parts.iter().any(Self::is_guess),
             Self::About { title, .. } => title.is_guess(),
             _ => false,
@@ -165,7 +173,7 @@ impl Wording {
     /// The value of a slot, in any part of this text.
     pub(crate) fn slot(&self, name: &str) -> Option<&str> {
         match self {
-            Self::Template(_, values) | Self::Entry(_, values) => values.iter().find_map(|(slot, value)| match value {
+            Self::Template(_, values) => values.iter().find_map(|(slot, value)| match value {
                 Self::Value(text) if *slot == name => Some(text.as_str()),
                 _ => value.slot(name),
             }),
@@ -178,8 +186,8 @@ impl Wording {
     /// Replaces each outermost template for which `with` returns a text.
     pub(crate) fn replace_templates(&mut self, with: &mut dyn FnMut([&'static str; 2], &Self) -> Option<Self>) {
         match self {
-            Self::Template(templates, _) | Self::Entry(templates, _) => {
-                if let Some(replacement) = with(*templates, self) {
+            Self::Template(template, _) => {
+                if let Some(replacement) = with(template.texts, self) {
                     *self = replacement;
                 }
             }
@@ -192,16 +200,15 @@ impl Wording {
     /// Other templates with the values of this one.
     pub(crate) fn with_templates(&self, templates: [&'static str; 2]) -> Self {
         match self {
-            Self::Template(_, values) => Self::Template(templates, values.clone()),
-            Self::Entry(_, values) => Self::Entry(templates, values.clone()),
-            _ => Self::Entry(templates, Vec::new()),
+            Self::Template(template, values) => Self::Template(template.part(templates), values.clone()),
+            _ => Self::of_templates(templates, &|_| None),
         }
     }
 
     /// A part of this template, with only the values that it uses.
     pub(crate) fn excerpt(&self, templates: [&'static str; 2]) -> Self {
         let mut excerpt = self.with_templates(templates);
-        if let Self::Template(_, values) | Self::Entry(_, values) = &mut excerpt {
+        if let Self::Template(_, values) = &mut excerpt {
             values.retain(|(slot, _)| templates.into_iter().flat_map(slots).any(|(name, _)| name == *slot));
         }
         excerpt
@@ -235,6 +242,9 @@ impl Wording {
     }
 }
 
+/// A text without values in a table, with or without declarations: `&texts::why()`.
+pub(crate) type AnyText = &'static (dyn Worded + Sync);
+
 /// What can fill a slot.
 pub(crate) trait Worded {
     fn wording(&self) -> Wording;
@@ -248,7 +258,13 @@ impl Worded for Wording {
 
 impl Worded for Text {
     fn wording(&self) -> Wording {
-        Wording::new(*self, &[])
+        Wording::new((*self).into(), &[])
+    }
+}
+
+impl Worded for &'static DeclaredText {
+    fn wording(&self) -> Wording {
+        Wording::new((*self).into(), &[])
     }
 }
 

@@ -40,8 +40,7 @@ fn a_word_that_resembles_a_placeholder_is_not_edited() {
     let patterns: Vec<_> = definitions().filter(is_alarm).filter_map(slots).collect();
     let quoted = AtomicUsize::new(0);
     check(&patterns, select(&["POD", "POD_CIDR", "NODE", "NODE_NAME", "NAME"][..]), |pattern, word| {
-        let message =
-            |key: &str| porthole_catalogue::entry::fill_slots(pattern, &|slot| Some(if slot == "key" { key } else { "dock" }.to_owned()));
+        let message = |key: &str| porthole_base::template::fill(pattern, &|slot| Some(if slot == "key" { key } else { "dock" }.to_owned()));
         let plain = titles(&message("ZEBRA"));
         quoted.fetch_add(usize::from(plain.contains("ZEBRA")), Relaxed);
         let found = titles(&message(word));

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use porthole_base::template;
 use porthole_catalogue::Meaning;
 use porthole_catalogue::chain::Chain;
-use porthole_catalogue::entry::{Harm, fill_slots};
+use porthole_catalogue::entry::Harm;
 use porthole_catalogue::schema::Speaker;
 use porthole_model::identity::{WorkloadId, scheduled_run, whole_of};
 use porthole_model::query::pods::list_names;
@@ -48,7 +49,7 @@ pub(super) fn fill(input: &Input<'_>, candidate: &mut Candidate, reading: &Readi
         Wording::Value(value) => Some(value),
         _ => None,
     };
-    let why = Wording::of_entry(advisor.entry, |text| text.why, &wording);
+    let why = Wording::entry_why(advisor.entry, &wording);
     let core = entry_title::without_subject(input, message, chain);
     if reading.is_only_reason {
         // The title of such an entry would call the failure harmless.
@@ -136,7 +137,7 @@ fn blame_lookup(input: &Input<'_>, candidate: &mut Candidate, message: &Message<
 /// Whether these words are part of one of the entry's own patterns.
 fn has_matched(meaning: &Meaning, words: &str) -> bool {
     let words = words.to_lowercase();
-    meaning.entry.says.iter().any(|pattern| fill_slots(pattern, &|name| meaning.slot(name)).to_lowercase().contains(&words))
+    meaning.entry.says.iter().any(|pattern| template::fill(pattern, &|name| meaning.slot(name)).to_lowercase().contains(&words))
 }
 
 /// The name for the beginning of a title; empty if unknown. For a generic entry, it includes the program that wrote the message.

@@ -6,6 +6,7 @@ use porthole_model::products;
 
 use crate::prelude::*;
 use crate::texts::advise_kubeadm as texts;
+use crate::wording::template::Template;
 
 /// The distributions that kubeadm sets up with its usual paths.
 const MANAGED: [&str; 2] = ["kubeadm", "kind"];
@@ -45,12 +46,10 @@ fn needs_kubeadm(step: &Suggestion) -> bool {
 /// The sentences of a fix before the first one that runs kubeadm; `None` if none does. Only templates are read, never the user's words.
 fn before_kubeadm(fix: &Wording) -> Option<Wording> {
     match fix {
-        Wording::Template([en, zh], _) | Wording::Entry([en, zh], _) => {
-            Some(match [sentences_before(en, ". ")?, sentences_before(zh, "。")?] {
-                ["", _] => Wording::Empty,
-                templates => fix.with_templates(templates),
-            })
-        }
+        Wording::Template(Template { texts: [en, zh], .. }, _) => Some(match [sentences_before(en, ". ")?, sentences_before(zh, "。")?] {
+            ["", _] => Wording::Empty,
+            templates => fix.with_templates(templates),
+        }),
         Wording::Quoting(text, values) => {
             let general = before_kubeadm(text)?;
             Some(if general.is_empty() { general } else { Wording::Quoting(Box::new(general), values.clone()) })

@@ -1,8 +1,9 @@
 //! The commands for a finding from the catalogue. Those that cannot work for the message's source, or while the API server is down, are
 //! left out.
 
+use porthole_base::template::{fill, slots};
 use porthole_catalogue::chain::Chain;
-use porthole_catalogue::entry::{Command as Template, Entry, fill_slots, slots};
+use porthole_catalogue::entry::{Command as Template, Entry};
 use porthole_catalogue::schema::Speaker;
 use porthole_model::object_ref::NODE;
 use porthole_model::statement::Carrier;
@@ -144,7 +145,7 @@ pub(super) fn filled(run: &str, subject: &ObjectRef, value_of: &dyn Fn(&str) -> 
         "in" | "all" => Some(of.clone()),
         _ => value_of(slot).map(|value| command!("{value}", value)),
     };
-    Some(Command::parse(&fill_slots(run, &|slot| words(slot).map(|it| it.render()))))
+    Some(Command::parse(&fill(run, &|slot| words(slot).map(|it| it.render()))))
 }
 
 /// Whether a command is about a pod or an object that the text does not name.

@@ -1,6 +1,5 @@
 //! How containers exited: the meaning of an exit code, and the fix for the last log lines.
 
-use porthole_base::i18n::Text;
 use porthole_base::strings::truncate;
 use porthole_model::log_fact::LogFact;
 use porthole_model::pod::Container;
@@ -12,27 +11,27 @@ use crate::wording::entry_fix::fix;
 /// The meaning of an exit code, and the fix.
 pub(crate) struct Meaning {
     /// What causes this exit code.
-    pub why: Text,
+    pub why: Wording,
     /// What to do.
-    pub fix: Text,
+    pub fix: Wording,
 }
 
 /// The meaning of an exit code. Sources: POSIX for 126 and 127; signal(7) for 128 + signal; containerd internal/cri/server for 128 (could
 /// not start) and 255 (lost), and pkg/oom/v2 for `OOMKilled`, which cgroup v2 also reports if the node ran out of memory.
 pub(crate) fn exit_code_meaning(code: i64) -> Meaning {
     let (why, fix) = match code {
-        0 => (texts::why_container_exited(), texts::fix_run_one()),
-        126 => (texts::why_command_exists(), texts::fix_correct_permissions()),
-        127 => (texts::why_command_not(), texts::fix_check_command()),
-        128 => (texts::why_runtime_could(), texts::fix_check_message()),
-        132 => (texts::why_process_hit(), texts::fix_set_virtual()),
-        134 => (texts::why_process_aborted(), texts::fix_check_log_abort()),
-        137 => (texts::why_container_killed(), texts::fix_check_killing_pod()),
-        139 => (texts::why_process_crashed(), texts::why_roll_back()),
-        130 | 143 => (texts::why_container_stopped(), texts::fix_check_killing_see()),
-        255 => (texts::why_process_exited(), texts::why_reason_unknown()),
-        2 => (texts::why_often_indicates(), texts::fix_check_log_failed()),
-        _ => (texts::why_usually_indicates(), texts::fix_check_log_failed()),
+        0 => (say!(why_container_exited), say!(fix_run_one)),
+        126 => (say!(why_command_exists), say!(fix_correct_permissions)),
+        127 => (say!(why_command_not), say!(fix_check_command)),
+        128 => (say!(why_runtime_could), say!(fix_check_message)),
+        132 => (say!(why_process_hit), say!(fix_set_virtual)),
+        134 => (say!(why_process_aborted), say!(fix_check_log_abort)),
+        137 => (say!(why_container_killed), say!(fix_check_killing_pod)),
+        139 => (say!(why_process_crashed), say!(why_roll_back)),
+        130 | 143 => (say!(why_container_stopped), say!(fix_check_killing_see)),
+        255 => (say!(why_process_exited), say!(why_reason_unknown)),
+        2 => (say!(why_often_indicates), say!(fix_check_log_failed)),
+        _ => (say!(why_usually_indicates), say!(fix_check_log_failed)),
     };
     Meaning { why, fix }
 }
@@ -40,8 +39,8 @@ pub(crate) fn exit_code_meaning(code: i64) -> Meaning {
 /// The meaning of a container's last exit. A reason that the kubelet states comes before the code.
 pub(crate) fn exit_meaning(container: &Container, code: i64) -> Meaning {
     match placeholder_reason(container) {
-        Some("RestartingAllContainers") => Meaning { why: texts::why_restarted_together(), fix: texts::fix_find_first_exit() },
-        Some(_) => Meaning { why: texts::why_container_lost(), fix: texts::fix_check_node_events() },
+        Some("RestartingAllContainers") => Meaning { why: say!(why_restarted_together), fix: say!(fix_find_first_exit) },
+        Some(_) => Meaning { why: say!(why_container_lost), fix: say!(fix_check_node_events) },
         None => exit_code_meaning(code),
     }
 }

@@ -11,7 +11,7 @@ use porthole_catalogue::brief::main_part;
 
 use crate::prelude::*;
 use crate::render::title::capitalize;
-use crate::texts::BRIEFS;
+use crate::wording::template::{Source, Template};
 use crate::wording::{Joint, Values};
 
 /// A longer name or path would hide the words around it.
@@ -37,8 +37,10 @@ fn words_of(root: &Candidate, part: &Wording) -> Option<Phrase> {
                 _ => words_of(root, second).or_else(|| words_of(root, first)),
             }
         }
-        Wording::Template([english, _], values) => innermost(root, values).or_else(|| declared_by_rule(english, values)),
-        Wording::Entry(title, values) => innermost(root, values).or_else(|| Some(of_entry(root, *title, values))),
+        Wording::Template(title, values) if title.is_of_catalogue() => {
+            innermost(root, values).or_else(|| Some(of_entry(root, *title, values)))
+        }
+        Wording::Template(title, values) => innermost(root, values).or_else(|| declared_by_rule(*title, values)),
         _ => None,
     }
 }
@@ -61,20 +63,22 @@ fn of_quote(quote: &str) -> Phrase {
 fn declared_in(why: &Wording) -> Option<Phrase> {
     match why {
         Wording::Joined(_, parts) => parts.iter().find_map(declared_in),
-        Wording::Template([english, _], values) => declared_by_rule(english, values),
+        Wording::Template(template, values) => declared_by_rule(*template, values),
         _ => None,
     }
 }
 
-fn declared_by_rule(template: &str, values: &Values) -> Option<Phrase> {
-    let (_, words) = BRIEFS.iter().find(|(own, _)| *own == template)?;
+fn declared_by_rule(template: Template, values: &Values) -> Option<Phrase> {
+    let words = template.declared()?.brief?;
     Some(filled([words.en(), words.zh()], values))
 }
 
-fn of_entry(root: &Candidate, title: [&'static str; 2], values: &Values) -> Phrase {
-    let mut meanings = root.reading.iter().flat_map(|reading| [&reading.chain.outer, reading.chain.cause()]);
-    let declared = meanings.find(|meaning| meaning.entry.en.title == title[0]).and_then(|meaning| meaning.entry.brief());
-    let templates = declared.unwrap_or_else(|| main_part(title));
+fn of_entry(root: &Candidate, title: Template, values: &Values) -> Phrase {
+    let declared = match title.source {
+        Source::EntryTitle(entry) if root.is_read_by(entry) => entry.brief,
+        _ => None,
+    };
+    let templates = declared.unwrap_or_else(|| main_part(title.texts));
     let words = filled(templates, values);
     // A value at the beginning is the user's own word.
     if templates[0].starts_with('{') { words } else { Phrase { en: capitalize(words.en), zh: words.zh } }
@@ -85,7 +89,7 @@ fn filled(templates: [&'static str; 2], values: &Values) -> Phrase {
         Wording::Value(text) => (*slot, Wording::Value(shortened(text))),
         _ => (*slot, value.clone()),
     };
-    Wording::Entry(templates, values.iter().map(shorten).collect()).phrase()
+    Wording::Template(Template { texts: templates, source: Source::Catalogue }, values.iter().map(shorten).collect()).phrase()
 }
 
 /// A long list keeps its first item.

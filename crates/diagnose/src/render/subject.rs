@@ -9,6 +9,7 @@ use porthole_model::identity::{WorkloadId, whole_of};
 
 use crate::prelude::*;
 use crate::texts::render_subject as texts;
+use crate::wording::template::Template;
 
 /// A finding can have thousands of objects, and its title names only the first few.
 const MAX_OBJECTS: usize = 8;
@@ -67,7 +68,7 @@ impl<'a> Subjects<'a> {
         let mut bound = wording.clone();
         match &mut bound {
             Wording::Value(value) => return self.object(value, before, title).unwrap_or(bound),
-            Wording::Template([english, _], values) | Wording::Entry([english, _], values) => {
+            Wording::Template(Template { texts: [english, _], .. }, values) => {
                 let place = |slot: &str| english.find(&format!("{{{slot}}}")).or_else(|| english.find(&format!("{{{slot}|")));
                 values.order_by_key(|(slot, _)| place(slot));
                 for (slot, value) in values.iter_mut().filter(|(slot, _)| !VERBATIM_SLOTS.contains(slot)) {

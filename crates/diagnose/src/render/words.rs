@@ -1,9 +1,10 @@
 //! A [`Wording`] → its sentence in both languages. Values are inserted last, so nothing here edits the user's words.
 
-use porthole_base::i18n::{Phrase, fill};
+use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::placeholders::as_rendered;
-use porthole_catalogue::entry::{fill_slots, remove_spaces_in_chinese};
+use porthole_base::template::fill;
+use porthole_catalogue::entry::remove_spaces_in_chinese;
 use porthole_model::object_ref::{NAME, NODE, POD};
 
 use crate::command::complete::quote_in;
@@ -21,16 +22,11 @@ impl Wording {
             Self::Object(words) | Self::Cause(words) => words.phrase(),
             Self::Change(commands) => Fix::of_change(commands).phrase(),
             Self::Unknown(noun) => Phrase { en: noun.english("").to_owned(), zh: noun.chinese("").to_owned() },
-            Self::Template(templates, values) => {
-                let (Phrase { en, zh }, known) = without_unknown_names(*templates, values);
+            Self::Template(template, values) => {
+                let (Phrase { en, zh }, known) = without_unknown_names(template.texts, values);
                 let value = |slot: &str| known.iter().find(|it| it.0 == slot).map(|it| &it.1);
-                Phrase { en: fill(&en, &|slot| Some(value(slot)?.en.clone())), zh: fill(&zh, &|slot| Some(value(slot)?.zh.clone())) }
-            }
-            Self::Entry(templates, values) => {
-                let (Phrase { en, zh }, known) = without_unknown_names(*templates, values);
-                let value = |slot: &str| known.iter().find(|it| it.0 == slot).map(|it| &it.1);
-                let zh = remove_spaces_in_chinese(&fill_slots(&zh, &|slot| Some(value(slot)?.zh.clone())));
-                Phrase { en: fill_slots(&en, &|slot| Some(value(slot)?.en.clone())), zh }
+                let (en, zh) = (fill(&en, &|slot| Some(value(slot)?.en.clone())), fill(&zh, &|slot| Some(value(slot)?.zh.clone())));
+                Phrase { en, zh: if template.is_of_catalogue() { remove_spaces_in_chinese(&zh) } else { zh } }
             }
             Self::Quoting(text, values) => {
                 let mut phrase = text.phrase();
@@ -143,11 +139,11 @@ mod tests {
     #[test]
     fn an_unknown_name_becomes_a_noun_and_other_values_stay() {
         let text = text!("Node {node} lacks {key}. Drain node {node}: `drain {node}`", "节点 {node} 缺少 {key}：检查 {node} 上的 Pod");
-        let Phrase { en, zh } = Wording::new(text, &[("node", &NODE), ("key", &NODE)]).phrase();
+        let Phrase { en, zh } = Wording::new(text.into(), &[("node", &NODE), ("key", &NODE)]).phrase();
         assert_eq!(en, "A node lacks NODE. Drain the node: `drain NODE`");
         assert_eq!(zh, "某个节点缺少 NODE：检查该节点上的 Pod");
         let text = text!("{pod} needs {key} of Deployment {name}.", "{pod} 需要 {key}");
-        let phrase = Wording::new(text, &[("pod", &POD), ("key", &"POD_CIDR"), ("name", &NAME)]).phrase();
+        let phrase = Wording::new(text.into(), &[("pod", &POD), ("key", &"POD_CIDR"), ("name", &NAME)]).phrase();
         assert_eq!((phrase.en.as_str(), phrase.zh.as_str()), ("The pod needs POD_CIDR of Deployment.", "该 Pod 需要 POD_CIDR"));
     }
 }

@@ -1,10 +1,9 @@
 //! A Certificate of cert-manager is not issued, or an ACME check for one fails.
 
-use porthole_base::i18n::Text;
-
 use crate::families::termination::shorten_message;
 use crate::prelude::*;
 use crate::texts::rules_certmanager_not_ready as texts;
+use crate::wording::AnyText;
 
 pub(super) const RULE: Rule =
     Rule { summary: texts::summary(), needs: "kubectl get certificates -A", depth: Depth::Cause, is_symptom: true, check, ..Rule::DEFAULT };
@@ -31,11 +30,11 @@ fn secret(it: &Other) -> Option<&str> {
 
 /// Substrings of the reason in a challenge or order, each with its meaning and fix. The last entry is the fallback. Source: cert-manager,
 /// pkg/controller/acmechallenges, pkg/issuer/acme, pkg/controller/certificates/trigger.
-static CHECKS: &[(&[&str], Text, Text)] = &[
-    (&["self check GET", "wrong status code"], texts::why_cert_manager(), texts::why_request_http()),
-    (&["ateLimited", "rate limit", "too many "], texts::why_issuer_rate(), texts::fix_wait_until()),
-    (&["DNS record", "DNS-01", "dns-01", "zone"], texts::why_challenge_txt(), texts::fix_check_dns()),
-    (&[""], texts::cert_manager_reports(), texts::fix_fix_reported()),
+static CHECKS: &[(&[&str], AnyText, AnyText)] = &[
+    (&["self check GET", "wrong status code"], &texts::why_cert_manager(), &texts::why_request_http()),
+    (&["ateLimited", "rate limit", "too many "], &texts::why_issuer_rate(), &texts::fix_wait_until()),
+    (&["DNS record", "DNS-01", "dns-01", "zone"], &texts::why_challenge_txt(), &texts::fix_check_dns()),
+    (&[""], &texts::cert_manager_reports(), &texts::fix_fix_reported()),
 ];
 
 /// A challenge or order that says why it fails.

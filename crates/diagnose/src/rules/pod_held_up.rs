@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use porthole_base::i18n::Text;
 use porthole_base::time::age;
 use porthole_catalogue as catalogue;
 use porthole_model::component::{Placement, Role};
@@ -15,6 +14,7 @@ use porthole_model::query::workload::{Group, groups_by, youngest_sibling};
 use crate::families::termination::shorten_message;
 use crate::prelude::*;
 use crate::texts::rules_pod_held_up as texts;
+use crate::wording::AnyText;
 use crate::wording::entry_fix;
 
 pub(super) const RULE: Rule = Rule {
@@ -46,8 +46,8 @@ struct Meaning {
     words: &'static [&'static str],
     /// Whether the state is final; otherwise the pod must be old enough.
     last: bool,
-    title: Text,
-    why: Text,
+    title: AnyText,
+    why: AnyText,
 }
 
 /// Sources: kubelet, `lifecycle/predicate.go`, `kuberuntime_container.go`, `status_manager.go`; the API server's printers, `printPod`.
@@ -55,46 +55,46 @@ static MEANINGS: &[Meaning] = &[
     Meaning {
         words: &["ContainerCreating", "PodInitializing"],
         last: false,
-        title: texts::title_not_started(),
-        why: texts::why_pod_scheduled(),
+        title: &texts::title_not_started(),
+        why: &texts::why_pod_scheduled(),
     },
     Meaning {
         words: &["PreStartHookError", "PreCreateHookError"],
         last: false,
-        title: texts::title_cannot_start_kubelet(),
-        why: texts::why_internal_kubelet(),
+        title: &texts::title_cannot_start_kubelet(),
+        why: &texts::why_internal_kubelet(),
     },
-    Meaning { words: &["SchedulingGated"], last: false, title: texts::title_held_back(), why: texts::why_scheduler_ignores() },
-    Meaning { words: &["Preempting"], last: true, title: texts::title_killed_make(), why: texts::why_node_did() },
+    Meaning { words: &["SchedulingGated"], last: false, title: &texts::title_held_back(), why: &texts::why_scheduler_ignores() },
+    Meaning { words: &["Preempting"], last: true, title: &texts::title_killed_make(), why: &texts::why_node_did() },
     Meaning {
         words: &["Terminated", "NodeShutdown", "Shutdown"],
         last: true,
-        title: texts::title_stopped_because(),
-        why: texts::why_kubelet_stops(),
+        title: &texts::title_stopped_because(),
+        why: &texts::why_kubelet_stops(),
     },
-    Meaning { words: &["PostStartHookError"], last: false, title: texts::title_keeps_restarting(), why: texts::why_kubelet_kills() },
+    Meaning { words: &["PostStartHookError"], last: false, title: &texts::title_keeps_restarting(), why: &texts::why_kubelet_kills() },
     Meaning {
         words: &["Unknown", "NodeLost", "ContainerStatusUnknown"],
         last: false,
-        title: texts::title_unknown_state(),
-        why: texts::why_pod_node(),
+        title: &texts::title_unknown_state(),
+        why: &texts::why_pod_node(),
     },
     Meaning {
         words: &["Init:"],
         last: false,
-        title: texts::title_cannot_start_init(),
+        title: &texts::title_cannot_start_init(),
         // Not "all must have succeeded": a sidecar only has to start.
-        why: texts::why_init_container(),
+        why: &texts::why_init_container(),
     },
-    Meaning { words: &["DeadlineExceeded"], last: true, title: texts::title_exceeded_deadline(), why: texts::why_pod_terminated() },
-    Meaning { words: &["NotReady"], last: false, title: texts::title_only_partly(), why: texts::why_job_only() },
-    Meaning { words: &["Completed"], last: true, title: texts::title_agent_stopped(), why: texts::why_agent_stopped() },
-    Meaning { words: &["Failed"], last: true, title: texts::title_failed(), why: texts::why_pod_failed() },
-    Meaning { words: &["ExitCode:", "Signal:"], last: true, title: texts::title_failed(), why: texts::why_one_pod() },
-    Meaning { words: &[""], last: false, title: texts::title_stuck(), why: texts::why_pod_status() },
+    Meaning { words: &["DeadlineExceeded"], last: true, title: &texts::title_exceeded_deadline(), why: &texts::why_pod_terminated() },
+    Meaning { words: &["NotReady"], last: false, title: &texts::title_only_partly(), why: &texts::why_job_only() },
+    Meaning { words: &["Completed"], last: true, title: &texts::title_agent_stopped(), why: &texts::why_agent_stopped() },
+    Meaning { words: &["Failed"], last: true, title: &texts::title_failed(), why: &texts::why_pod_failed() },
+    Meaning { words: &["ExitCode:", "Signal:"], last: true, title: &texts::title_failed(), why: &texts::why_one_pod() },
+    Meaning { words: &[""], last: false, title: &texts::title_stuck(), why: &texts::why_pod_status() },
 ];
 
-static REJECTED: Meaning = Meaning { words: &[], last: true, title: texts::title_rejected_node(), why: texts::why_kubelet_did() };
+static REJECTED: Meaning = Meaning { words: &[], last: true, title: &texts::title_rejected_node(), why: &texts::why_kubelet_did() };
 
 fn state_of(pod: &Pod) -> &str {
     pod.stated_reason().unwrap_or_else(|| pod_status(pod))
@@ -188,7 +188,7 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
     let mut fix = advice(state);
     if let Some(known) = known_rejection(pod) {
         let value = |slot: &str| known.slot(slot).map(Wording::Value);
-        (why, fix) = (Wording::of_entry(known.entry, |text| text.why, &value), entry_fix::fix(&known, &value));
+        (why, fix) = (Wording::entry_why(known.entry, &value), entry_fix::fix(&known, &value));
     }
     // None of its containers has run.
     let starts = pod.state() == PodState::Creating && !state.starts_with("Init:");

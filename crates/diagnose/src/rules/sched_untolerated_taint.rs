@@ -1,6 +1,5 @@
 //! The nodes that a pod may use have a taint that it does not tolerate, or are cordoned.
 
-use porthole_base::i18n::Text;
 use porthole_model::node::Node;
 use porthole_model::object_ref::NODE;
 use porthole_model::query::node_choice::NodeChoice;
@@ -11,6 +10,7 @@ use crate::families::pending::{Stuck, Verdict, Words, check, cordoned_matches, c
 use crate::prelude::*;
 use crate::read::scheduler::{Reason, RefusalReason};
 use crate::texts::rules_sched_untolerated_taint as texts;
+use crate::wording::AnyText;
 
 pub(super) const RULE: Rule = Rule {
     summary: texts::summary(),
@@ -22,13 +22,13 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Taints that Kubernetes sets by itself. Source: kubernetes.io/docs/reference/labels-annotations-taints.
-static OWN: &[(&str, Text, Text)] = &[
-    ("node.kubernetes.io/not-ready", texts::why_kubernetes_taints(), texts::fix_fix_problem_node()),
-    ("node.kubernetes.io/unreachable", texts::why_kubernetes_sets(), texts::fix_bring_node()),
-    ("node.kubernetes.io/disk-pressure", texts::why_node_disk(), texts::fix_free_disk()),
-    ("node.kubernetes.io/memory-pressure", texts::why_node_low(), texts::fix_find_out()),
-    ("node.cloudprovider.kubernetes.io/uninitialized", texts::why_kubelet_configured(), texts::fix_install_cloud()),
-    ("node.kubernetes.io/unschedulable", texts::why_node_cordoned(), texts::fix_uncordon_node()),
+static OWN: &[(&str, AnyText, AnyText)] = &[
+    ("node.kubernetes.io/not-ready", &texts::why_kubernetes_taints(), &texts::fix_fix_problem_node()),
+    ("node.kubernetes.io/unreachable", &texts::why_kubernetes_sets(), &texts::fix_bring_node()),
+    ("node.kubernetes.io/disk-pressure", &texts::why_node_disk(), &texts::fix_free_disk()),
+    ("node.kubernetes.io/memory-pressure", &texts::why_node_low(), &texts::fix_find_out()),
+    ("node.cloudprovider.kubernetes.io/uninitialized", &texts::why_kubelet_configured(), &texts::fix_install_cloud()),
+    ("node.kubernetes.io/unschedulable", &texts::why_node_cordoned(), &texts::fix_uncordon_node()),
 ];
 
 /// The nodes that would take the pod are cordoned, or in old releases not ready.

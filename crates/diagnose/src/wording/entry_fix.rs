@@ -9,7 +9,7 @@ use crate::wording::Wording;
 
 /// The fix, with unusual values quoted for a shell.
 pub(crate) fn fix(meaning: &Meaning, value: &dyn Fn(&str) -> Option<Wording>) -> Wording {
-    let fix = Wording::of_entry(meaning.entry, |words| words.fix, value);
+    let fix = Wording::of_templates([meaning.entry.en.fix, meaning.entry.zh.fix], value);
     let odd: Vec<String> = meaning.slots.iter().map(|(_, value)| value.clone()).filter(|it| !is_bare_value(it)).collect();
     if odd.is_empty() || fix.is_empty() { fix } else { Wording::Quoting(Box::new(fix), odd) }
 }

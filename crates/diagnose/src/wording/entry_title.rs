@@ -1,10 +1,10 @@
 //! The title of a candidate from the catalogue: what failed, and why. It lacks the subject, so it is the same for duplicates.
 
 use porthole_base::strings::truncate;
+use porthole_base::template::slots;
 use porthole_catalogue::Meaning;
 use porthole_catalogue::chain::Chain;
 use porthole_catalogue::complaint::is_of_people;
-use porthole_catalogue::entry::slots;
 use porthole_catalogue::schema::{Speaker, Tag};
 use porthole_catalogue::terms::{Family, Term, shown_in};
 
@@ -30,7 +30,7 @@ pub(crate) fn without_subject(input: &Input<'_>, message: &Message<'_>, chain: &
     let value = |name: &str| {
         if REASON_SLOTS.contains(&name) { Some(cause.clone()) } else { slot(input, message, chain, &chain.outer, name).map(Wording::Value) }
     };
-    let action = Wording::of_entry(chain.outer.entry, |text| text.title, &value);
+    let action = Wording::entry_title(chain.outer.entry, &value);
     if slots(chain.outer.entry.en.title).any(|(name, _)| REASON_SLOTS.contains(&name)) { action } else { action.with_reason(cause) }
 }
 
@@ -86,7 +86,7 @@ pub(crate) fn of_one(input: &Input<'_>, message: &Message<'_>, chain: &Chain, me
             .map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it })
             .map(Wording::Value)
     };
-    let title = Wording::of_entry(meaning.entry, |text| text.title, &value);
+    let title = Wording::entry_title(meaning.entry, &value);
     let uses = |template: &str, name: &str| slots(template).any(|(slot, _)| slot == name);
     let text = &meaning.entry.en;
     let passed_on = meaning.slots.iter().find(|(name, _)| REASON_SLOTS.contains(name) && uses(text.why, name) && !uses(text.title, name));

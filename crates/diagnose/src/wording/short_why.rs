@@ -4,8 +4,8 @@ use porthole_base::sentences::sentences;
 use porthole_catalogue::entry::Entry;
 
 use crate::prelude::*;
-use crate::texts::SHORT_WHY;
 use crate::wording::Joint;
+use crate::wording::template::{Source, Template};
 
 /// `is_in_proof` says whether a value is a quote that the answer already shows as a line of the text.
 pub(crate) fn short_why(root: &Candidate, title: &str, is_in_proof: &dyn Fn(&str) -> bool) -> Vec<Wording> {
@@ -38,7 +38,7 @@ impl Choice<'_> {
         match part {
             Wording::Empty => {}
             Wording::Joined(Joint::Sentences, parts) => parts.iter().for_each(|inner| self.add(inner)),
-            Wording::Template(templates, _) | Wording::Entry(templates, _) => self.add_template(part, *templates),
+            Wording::Template(template, _) => self.add_template(part, *template),
             _ if self.has_reason && !self.adds_value(part) => {}
             _ => {
                 self.has_guess |= part.is_guess();
@@ -48,12 +48,12 @@ impl Choice<'_> {
     }
 
     /// Without a declaration, the reason is the first sentence. What a rule or a stage has appended is shown if it is about this input.
-    fn add_template(&mut self, part: &Wording, templates: [&'static str; 2]) {
-        let [en, zh] = templates.map(sentences);
-        let pairs = if en.len() == zh.len() { en.into_iter().zip(zh).map(Into::into).collect() } else { vec![templates] };
-        let numbers = self.declared(templates[0]).or((!self.has_reason).then_some(&[1]));
+    fn add_template(&mut self, part: &Wording, template: Template) {
+        let [en, zh] = template.texts.map(sentences);
+        let pairs = if en.len() == zh.len() { en.into_iter().zip(zh).map(Into::into).collect() } else { vec![template.texts] };
+        let numbers = self.declared(template).or((!self.has_reason).then_some(&[1]));
         self.has_reason |= numbers.is_some_and(<[usize]>::is_empty);
-        let entry = self.entry_of(templates[0]);
+        let entry = self.entry_of(template);
         self.has_guess |= entry.is_some_and(|entry| !entry.is_certain());
         for (number, pair) in (1..).zip(pairs) {
             let sentence = part.excerpt(pair);
@@ -75,17 +75,19 @@ impl Choice<'_> {
         sentence.has_value(&|_, value| !value.is_empty() && !has_word(self.title, value))
     }
 
-    /// The entry whose explanation has this text. Its sentences about other products may have been left out.
-    fn entry_of(&self, template: &str) -> Option<&'static Entry> {
-        let chain = &self.root.reading.as_ref()?.chain;
-        [chain.outer.entry, chain.cause().entry].into_iter().find(|entry| entry.en.why.contains(template))
+    /// The entry of the root's message, if the text is its explanation. Its sentences about other products may have been left out.
+    fn entry_of(&self, template: Template) -> Option<&'static Entry> {
+        match template.source {
+            Source::EntryWhy(entry) | Source::PartOfEntryWhy(entry) if self.root.is_read_by(entry) => Some(entry),
+            _ => None,
+        }
     }
 
-    fn declared(&self, template: &str) -> Option<&'static [usize]> {
-        if let Some(entry) = self.entry_of(template).filter(|entry| entry.en.why == template) {
-            return entry.short_why().or(Some(&[1]));
+    fn declared(&self, template: Template) -> Option<&'static [usize]> {
+        match template.source {
+            Source::EntryWhy(entry) if self.root.is_read_by(entry) => entry.short_why().or(Some(&[1])),
+            _ => template.declared()?.short_why,
         }
-        SHORT_WHY.iter().find(|(text, _)| *text == template).map(|(_, numbers)| *numbers)
     }
 }
 

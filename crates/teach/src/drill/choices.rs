@@ -4,6 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_base::template::{fill, slots};
 use porthole_catalogue::entries::{entries, entry};
 use porthole_catalogue::entry::Entry;
 use porthole_catalogue::schema::Role;
@@ -154,15 +155,10 @@ fn generic_title(it: &Entry) -> Phrase {
     sentence(&without_values(it.en.title), &without_values(it.zh.title))
 }
 
-/// Replaces each placeholder of a template with its default or an ellipsis, which is dropped at the end.
+/// Replaces each slot of a template with its default or an ellipsis, which is dropped at the end.
 fn without_values(template: &str) -> String {
-    let mut pieces = template.split('{');
-    let mut text = pieces.next().unwrap_or_default().to_owned();
-    for (placeholder, rest) in pieces.filter_map(|it| it.split_once('}')) {
-        text.push_str(placeholder.split_once('|').map_or("…", |(_, default)| default));
-        text.push_str(rest);
-    }
-    text.trim_end_matches(['…', ' ', ':', '：']).to_owned()
+    let ellipsis = |name: &str| slots(template).any(|slot| slot == (name, false)).then(|| "…".to_owned());
+    fill(template, &ellipsis).trim_end_matches(['…', ' ', ':', '：']).to_owned()
 }
 
 fn sentence(en: &str, zh: &str) -> Phrase {

@@ -2,6 +2,7 @@
 
 use porthole_base::CHECKED;
 use porthole_base::i18n::{Phrase, Text};
+use porthole_base::template;
 
 use crate::lesson::case::{Case, Values};
 
@@ -13,26 +14,18 @@ pub(crate) fn filled(template: Text, case: &Case) -> Phrase {
 /// Fills in both languages. Values in `more` take precedence over those of the case.
 pub(crate) fn filled_with(template: Text, case: &Case, more: &Values) -> Phrase {
     let value = |name: &str| more.iter().chain(&case.values).find(|(it, _)| *it == name).map(|(_, value)| value);
-    Phrase { en: fill(template.en(), &|name| Some(&value(name)?.en)), zh: fill(template.zh(), &|name| Some(&value(name)?.zh)) }
+    Phrase { en: fill_all(template.en(), &|name| Some(&value(name)?.en)), zh: fill_all(template.zh(), &|name| Some(&value(name)?.zh)) }
 }
 
 /// Fills in a term for further reading, which is not translated.
 pub(crate) fn filled_term(template: &str, case: &Case) -> String {
-    fill(template, &|name| case.values.iter().find(|(it, _)| *it == name).map(|(_, value)| &value.en))
+    fill_all(template, &|name| case.values.iter().find(|(it, _)| *it == name).map(|(_, value)| &value.en))
 }
 
-/// Replaces each `{name}` in a single pass.
-fn fill<'a>(template: &str, value: &dyn Fn(&str) -> Option<&'a String>) -> String {
-    let mut out = String::new();
-    let mut rest = template;
-    while let Some((before, after)) = rest.split_once('{') {
-        let (name, after) = after.split_once('}').unwrap_or_default();
-        let value = value(name);
-        assert!(!CHECKED || value.is_some(), "nothing for {{{name}}} in {template}");
-        out.push_str(before);
-        out.push_str(value.map_or("", String::as_str));
-        rest = after;
-    }
-    out.push_str(rest);
-    out
+/// Every slot of a lesson needs a value.
+fn fill_all<'a>(template: &str, value: &dyn Fn(&str) -> Option<&'a String>) -> String {
+    template::fill(template, &|name| {
+        assert!(!CHECKED || value(name).is_some(), "nothing for {{{name}}} in {template}");
+        value(name).cloned()
+    })
 }

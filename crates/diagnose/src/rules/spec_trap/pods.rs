@@ -22,7 +22,7 @@ pub(super) const TRAPS: &[Trap] = &[
         // The API server itself prints a fraction such as 1.2Gi in thousandths, but with many more digits.
         when: |it| it.value.trim_end_matches('m').parse::<u32>().is_ok_and(|number| (1..1_000_000).contains(&number)),
         title: |object, value| say!(title_memory_limit, object, value),
-        why: texts::why_suffix_m(),
+        why: &texts::why_suffix_m(),
         fix: texts::fix_use_suffix(),
         edit: |it| it.set(&format!("{}Mi", it.value.strip_suffix('m')?)),
         ..Trap::DEFAULT
@@ -32,7 +32,7 @@ pub(super) const TRAPS: &[Trap] = &[
         when: |it| it.value == "true" && cluster_name(it).is_some(),
         unless: |it| !matches!(it.holder.text_at("dnsPolicy"), None | Some("ClusterFirst" | "Default")),
         title: |object, _| say!(title_uses_hostnetwork, object),
-        why: texts::why_pod_host(),
+        why: &texts::why_pod_host(),
         fix: texts::fix_set_dnspolicy(),
         other_end: cluster_name,
         edit: |it| match it.holder.get("dnsPolicy") {
@@ -49,7 +49,7 @@ pub(super) const TRAPS: &[Trap] = &[
             it.spec.pod_spec().is_some_and(|pod| pod.is_true("hostNetwork") || !pod.select("containers.*.ports.*.hostPort").is_empty())
         },
         title: |object, value| say!(title_probe_connects, object, value),
-        why: texts::why_kubelet_sends(),
+        why: &texts::why_kubelet_sends(),
         fix: texts::fix_remove_host(),
         edit: |it| Edit::remove(it.spec, it.field),
         ..Trap::DEFAULT
@@ -57,14 +57,14 @@ pub(super) const TRAPS: &[Trap] = &[
     Trap {
         when: |it| SYSTEM_DIRECTORIES.contains(&it.value.trim_end_matches('/')) && whole_volume(it).is_some(),
         title: |object, value| say!(title_mounts_volume_over, object, value),
-        why: texts::why_mount_replaces(),
+        why: &texts::why_mount_replaces(),
         ..WHOLE_MOUNT
     },
     Trap {
         when: |it| it.value.rsplit_once('.').is_some_and(|(_, end)| FILE_EXTENSIONS.contains(&end)) && whole_volume(it).is_some(),
         unless: is_used_as_directory,
         title: |object, value| say!(title_mounts_volume_without, object, value),
-        why: texts::why_configmap_secret(),
+        why: &texts::why_configmap_secret(),
         ..WHOLE_MOUNT
     },
 ];
@@ -82,7 +82,7 @@ const COMMAND_LINE: Trap = Trap {
             || it.spec.pod_spec().is_some_and(|pod| pod.select("os|nodeSelector.*").iter().any(|os| os.text() == Some("windows")))
     },
     title: |object, _| say!(title_whole_command, object),
-    why: texts::why_command_not(),
+    why: &texts::why_command_not(),
     fix: texts::fix_put_each(),
     ..Trap::DEFAULT
 };

@@ -37,7 +37,7 @@ pub(super) const TRAPS: &[Trap] = &[
         // The text does not show the version of the controller.
         severity: Severity::Info,
         title: |object, value| say!(title_strict_path, object, value),
-        why: texts::why_strict_path(),
+        why: &texts::why_strict_path(),
         fix: texts::fix_strict_path(),
         other_end: |it| Some(it.holder.get("pathType")?.span),
         ..Trap::DEFAULT
@@ -55,13 +55,13 @@ pub(super) const TRAPS: &[Trap] = &[
         // A target that equals the path rewrites nothing.
         when: |it| rewrite(it).is_some_and(|target| !target.contains('$') && target != it.value),
         title: |object, value| say!(title_rewrite_target_sends, object, value),
-        why: texts::why_ingress_nginx(),
+        why: &texts::why_ingress_nginx(),
         ..REWRITTEN_PATH
     },
     Trap {
         when: |it| rewrite(it).and_then(lowest_group).is_some_and(|group| group > it.value.matches('(').count()),
         title: |object, value| say!(title_rewrite_target_uses, object, value),
-        why: texts::why_missing_capture(),
+        why: &texts::why_missing_capture(),
         ..REWRITTEN_PATH
     },
     Trap {
@@ -69,7 +69,7 @@ pub(super) const TRAPS: &[Trap] = &[
         field: "spec.ingressClassName",
         when: |it| it.spec.annotation(CLASS).and_then(Node::literal).is_some_and(|name| name != it.value),
         title: |object, value| say!(title_ingressclassname_but, object, value),
-        why: texts::why_api_server(),
+        why: &texts::why_api_server(),
         fix: texts::fix_remove_annotation(),
         other_end: |it| Some(it.spec.annotation(CLASS)?.span),
         ..Trap::DEFAULT
@@ -82,7 +82,7 @@ pub(super) const TRAPS: &[Trap] = &[
 const LITERAL_PATH: Trap = Trap {
     when: |it| is_pattern(it.value),
     title: |object, value| say!(title_path_matched, object, value),
-    why: texts::why_prefix_exact(),
+    why: &texts::why_prefix_exact(),
     fix: texts::fix_use_plain(),
     ..Trap::DEFAULT
 };
@@ -107,7 +107,7 @@ const TLS_HOST: Trap = Trap {
     field: "spec.tls.*.hosts.*",
     unless: |it| it.spec.root.at("spec.defaultBackend").is_some(),
     title: |object, value| say!(title_tls_but, object, value),
-    why: texts::why_none_tls(),
+    why: &texts::why_none_tls(),
     fix: texts::fix_use_same(),
     other_end: |it| Some(it.spec.root.select("spec.rules.*.host").first()?.span),
     ..Trap::DEFAULT

@@ -18,7 +18,7 @@ pub(super) const TRAPS: &[Trap] = &[
         unless: |it| it.has_kind("L2Advertisement") || it.has_kind("BGPAdvertisement"),
         severity: Severity::Info,
         title: |object, _| say!(title_no_pasted, object),
-        why: texts::why_metallb_assigns(),
+        why: &texts::why_metallb_assigns(),
         fix: texts::fix_create_l2advertisement(),
         ..Trap::DEFAULT
     },
@@ -29,7 +29,7 @@ pub(super) const TRAPS: &[Trap] = &[
         // Ingress controllers read the field themselves, and accept an address.
         unless: |it| it.context.cluster.graph.references_to(&it.spec.id).any(|reference| reference.relation == Relation::Routes),
         title: |object, value| say!(title_externalname_ip, object, value),
-        why: texts::why_externalname_service(),
+        why: &texts::why_externalname_service(),
         fix: texts::fix_use_service(),
         ..Trap::DEFAULT
     },
@@ -38,7 +38,7 @@ pub(super) const TRAPS: &[Trap] = &[
         field: "spec.externalName",
         when: |it| it.spec.is_external_name() && it.value.contains([':', '/']),
         title: |object, _| say!(title_externalname_not, object),
-        why: texts::why_dns_alias(),
+        why: &texts::why_dns_alias(),
         fix: texts::fix_use_only(),
         edit: |it| it.set(Address::parse(it.value).filter(|address| !address.is_ip())?.host),
         ..Trap::DEFAULT
@@ -55,7 +55,7 @@ const EXTERNAL_IP: Trap = Trap {
             || live.and_then(|service| service.at("status.loadBalancer.ingress.0.ip")).is_some_and(|ip| ip.value == it.value)
     },
     title: |object, value| say!(title_externalips_no, object, value),
-    why: texts::why_externalips_only(),
+    why: &texts::why_externalips_only(),
     fix: texts::fix_request_address(),
     other_end: |it| Some(it.spec.root.at("spec.type")?.span),
     ..Trap::DEFAULT

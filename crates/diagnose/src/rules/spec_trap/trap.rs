@@ -7,6 +7,7 @@ use porthole_base::span::Span;
 use porthole_model::spec::Node;
 
 use crate::prelude::*;
+use crate::wording::AnyText;
 
 /// Matches every object with a pod template. Its paths begin at the pod's `spec`.
 pub(super) const POD: &str = "*";
@@ -25,7 +26,7 @@ pub(super) struct Trap {
     pub unless: fn(&Site<'_>) -> bool,
     pub severity: Severity,
     pub title: fn(object: &str, value: &str) -> Wording,
-    pub why: Text,
+    pub why: AnyText,
     pub fix: Text,
     /// The line of the setting that makes the value wrong.
     pub other_end: fn(&Site<'_>) -> Option<Span>,
@@ -41,7 +42,7 @@ impl Trap {
         unless: |_| false,
         severity: Severity::Warning,
         title: |_, _| Wording::default(),
-        why: Text::joined(""),
+        why: &Text::joined(""),
         fix: Text::joined(""),
         other_end: |_| None,
         edit: |_| None,
