@@ -75,8 +75,7 @@ fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
         report.diagnosis.findings.iter().any(|it| names(it, from) && names(it, to))
     };
     let is_reported_call = || {
-        let mut calls =
-            report.diagnosis.findings.iter().filter_map(|it| it.evidence.marks.as_ref()?.call.as_ref().map(|call| [&call.from, &call.to]));
+        let mut calls = report.diagnosis.findings.iter().filter_map(|it| it.call().map(|call| [&call.from, &call.to]));
         calls.any(|[caller, target]| from.objects.contains(caller) && to.objects.contains(target))
     };
     match (&from.id, &to.id) {

@@ -15,7 +15,7 @@ use crate::support::fixture::Cases;
 fn key_moments(report: &Report) -> Vec<[Phrase; 2]> {
     let diagnosis = &report.diagnosis;
     let open = diagnosis.incidents.first().map(|incident| of_open(&report.cluster, diagnosis, incident));
-    let moments = open.or_else(|| Some(diagnosis.leading_past_incident()?.1.moments.clone())).unwrap_or_default();
+    let moments = open.or_else(|| Some(diagnosis.leading_past_incident()?.1.recovery.moments.clone())).unwrap_or_default();
     times(&moments).into_iter().zip(moments).map(|(time, moment)| [time, moment.label]).collect()
 }
 

@@ -4,9 +4,10 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::order::Map;
 use porthole_base::span::{Seen, Span};
+use porthole_diagnose::result::answer::{Answer, Gist, Label};
 use porthole_diagnose::result::diagnosis::{Diagnosis, Gap};
 use porthole_diagnose::result::dismissal::{Dismissal, Dismissed};
-use porthole_diagnose::result::finding::{Confidence, Finding, Place, Proof, Severity, Step};
+use porthole_diagnose::result::finding::{Confidence, Evidence, Finding, Place, Proof, Severity, Step};
 use porthole_diagnose::result::incident::{Effect, Incident};
 use porthole_export::compose::compose;
 use porthole_export::json::json;
@@ -36,35 +37,34 @@ fn step() -> Step {
 }
 
 fn finding(severity: Severity) -> Finding {
-    Finding {
-        rule: "some-rule".to_owned(),
-        severity,
-        confidence: Confidence::Likely,
-        subject: ObjectRef::pod(None, HOSTILE),
-        also: vec![ObjectRef::cluster()],
-        title: phrase(),
-        why: phrase(),
-        fix: phrase(),
-        next: vec![step()],
-        evidence: Proof::new(Span::default(), phrase()),
+    let mut finding = Finding::new("some-rule", ObjectRef::pod(None, HOSTILE), Proof::new(Span::default(), phrase()));
+    (finding.severity, finding.confidence, finding.also) = (severity, Confidence::Likely, vec![ObjectRef::cluster()]);
+    (finding.title, finding.why, finding.fix) = (phrase(), phrase(), phrase());
+    finding.next = vec![step()];
+    finding
+}
+
+fn incident() -> Incident {
+    let mut incident = Incident::new(0, &finding(Severity::Critical));
+    (incident.effects, incident.settle) = (vec![Effect::new(1, 0, phrase())], vec![step()]);
+    for sentences in [&mut incident.hit, &mut incident.still_works, &mut incident.at_risk, &mut incident.alternatives] {
+        *sentences = vec![phrase()];
     }
+    *incident.answer = Answer {
+        headline: phrase(),
+        label: Label::Confidence(Confidence::Likely),
+        reason: phrase(),
+        proof: vec![(Evidence { span: Span::default(), note: phrase() }, Gist::Message(HOSTILE.to_owned()))],
+        impact: vec![phrase()],
+        short_impact: Some(phrase()),
+        risk: Some(phrase()),
+        ..Answer::default()
+    };
+    incident
 }
 
 /// A report in which every text is hostile.
 fn hostile() -> Report {
-    let incident = Incident {
-        root: 0,
-        affected: Vec::new(),
-        effects: vec![Effect { finding: 1, cause: 0, because: phrase() }],
-        severity: Severity::Critical,
-        confidence: Confidence::Likely,
-        headline: phrase(),
-        hit: vec![phrase()],
-        still_works: vec![phrase()],
-        at_risk: vec![phrase()],
-        alternatives: vec![phrase()],
-        settle: vec![step()],
-    };
     let block = BlockReport {
         format: "table".to_owned(),
         resource: Some(HOSTILE.to_owned()),
@@ -87,7 +87,7 @@ fn hostile() -> Report {
         shown: 0,
         diagnosis: Diagnosis {
             findings: vec![finding(Severity::Critical), finding(Severity::Warning), finding(Severity::Info)],
-            incidents: vec![incident],
+            incidents: vec![incident()],
             posture: vec![2],
             dismissed: vec![Dismissed {
                 finding: finding(Severity::Warning),

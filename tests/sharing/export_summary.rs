@@ -3,7 +3,7 @@
 use porthole::ui::worker::protocol::AnalysisOptions;
 use porthole::ui::worker::state::WorkerState;
 use porthole_base::i18n::Lang;
-use porthole_diagnose::views::glance::{impact, next_steps};
+use porthole_diagnose::views::glance::next_steps;
 use porthole_redact::aliases::HideOptions;
 
 use crate::support::share::{self, worker};
@@ -68,7 +68,7 @@ fn a_state_is_not_a_cause_and_an_answered_command_is_not_suggested() {
     let (result, _) = worker.analyze(AnalysisOptions::default());
     let incident = &result.diagnosis.incidents[0];
     assert!(!result.diagnosis.causes.contains(&incident.root));
-    assert_eq!(impact(&result.diagnosis, incident), [], "a name alone is no impact");
+    assert_eq!(incident.answer.impact, [], "a name alone is no impact");
     let first = next_steps(&result.diagnosis, incident, &|_| false)[0].command.clone();
     let then = next_steps(&result.diagnosis, incident, &|step| step.command == first);
     assert!(then.iter().all(|it| it.command != first) && !then.is_empty());

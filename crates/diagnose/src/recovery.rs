@@ -28,66 +28,15 @@ pub(super) mod story;
 
 use std::rc::Rc;
 
-use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_model::history::EarlierState;
-use porthole_model::object_ref::ObjectRef;
-use serde::{Deserialize, Serialize};
 
 use crate::result::diagnosis::Diagnosis;
 use crate::result::finding::Finding;
 use crate::result::incident::Incident;
-use crate::views::moments::KeyMoment;
 
 /// The id of the notes about incidents that are no longer open.
 pub(crate) const NOTE_ID: &str = "fault-over";
-
-/// What became of an incident that is no longer open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum State {
-    /// Its objects may have been changed and look well, but the proof is missing.
-    Unconfirmed,
-    /// Its object has vanished.
-    Gone,
-    Resolved,
-}
-
-impl State {
-    /// Its name in the JSON report.
-    pub const fn id(self) -> &'static str {
-        match self {
-            Self::Unconfirmed => "unconfirmed",
-            Self::Gone => "gone",
-            Self::Resolved => "resolved",
-        }
-    }
-}
-
-/// The story of such an incident. Its note has the quoted lines, and the checks that are still needed.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PastIncident {
-    pub state: State,
-    /// The rule of its root.
-    pub rule: String,
-    pub headline: Phrase,
-    /// The cause, the change, the impact and the times.
-    pub happened: Vec<Phrase>,
-    pub moments: Vec<KeyMoment>,
-    /// What shows that it is over. Each has one line in the note's evidence, before those of the cause.
-    pub proofs: Vec<Phrase>,
-    /// Whether requests had failed, and later ones succeed.
-    pub requests_succeed: bool,
-    /// For how many seconds it had lasted at least, if the text dates its first sign.
-    pub lasted_secs: Option<i64>,
-    /// What the text does not show yet.
-    pub missing: Vec<Phrase>,
-    /// The headline that the rest of the text would have without it, if that is no all-clear.
-    pub remark: Option<Phrase>,
-    /// The titles of the effects that no newer output covers.
-    pub not_checked: Vec<Phrase>,
-    /// The rule and subject of each of its findings, with whether that is proved to be over.
-    pub(crate) members: Vec<(String, ObjectRef, bool)>,
-}
 
 /// An incident of an earlier state.
 #[derive(Clone)]
@@ -105,26 +54,5 @@ impl EarlierIncident<'_> {
     /// Its findings, the root first.
     fn members(&self) -> impl Iterator<Item = &Finding> {
         self.incident.findings().filter_map(|at| self.diagnosis.findings.get(at))
-    }
-}
-
-impl Diagnosis {
-    /// The incidents that are no longer open, each with its note. Those that still need a check come first.
-    #[doc(hidden)]
-    pub fn past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
-        self.findings.iter().filter_map(|note| Some((note, note.past_incident()?)))
-    }
-
-    /// The one that the headline is about.
-    #[doc(hidden)]
-    pub fn leading_past_incident(&self) -> Option<(&Finding, &PastIncident)> {
-        let note = self.headline_and_note().1?;
-        Some((note, note.past_incident()?))
-    }
-
-    /// All but that one.
-    #[doc(hidden)]
-    pub fn further_past_incidents(&self) -> impl Iterator<Item = (&Finding, &PastIncident)> {
-        self.past_incidents().skip(usize::from(self.leading_past_incident().is_some()))
     }
 }

@@ -1,18 +1,20 @@
-//! The last stage: turns the results of the other stages into the [`Diagnosis`], with its sentences and its commands as text.
+//! The last stage: turns the results of the other stages into the [`Diagnosis`], with one [`Answer`] for each incident. Nothing edits it
+//! afterwards.
 
+mod answer;
 mod brief;
 mod checked_references;
+mod conclusion;
 mod coverage;
 mod dependents;
 pub mod entry;
 mod errors;
-pub mod essentials;
+mod facts;
 mod finding;
 mod fix;
 mod follow_up;
 pub(crate) mod impact;
 mod incident;
-mod marks;
 pub(super) mod missing_input;
 mod owners;
 pub mod quote;
@@ -23,10 +25,11 @@ mod times;
 mod title;
 mod words;
 
+use std::collections::BTreeMap;
+
 use porthole_base::i18n::Phrase;
 use porthole_model::query::replicas::Replicas;
 
-use crate::RULES;
 use crate::advise::change::describe_rollout;
 use crate::candidate::Candidate;
 use crate::candidate::depth::Depth;
@@ -36,13 +39,16 @@ use crate::judge::Judgement;
 use crate::judge::all_clear::Doubt;
 use crate::rank::Rank;
 use crate::read::Input;
+use crate::recovery::review::Reviewed;
+use crate::recovery::{changed, check, story as earlier};
 use crate::render::owners::Owners;
 use crate::render::subject::Subjects;
-use crate::result::diagnosis::{Diagnosis, Gap};
+use crate::result::answer::Answer;
+use crate::result::diagnosis::{Diagnosis, Gap, Limit};
 use crate::result::dismissal::{Dismissal, Dismissed};
-use crate::result::finding::Evidence;
-use crate::result::finding::{Confidence, Finding};
+use crate::result::finding::{Confidence, Evidence, Finding, Role};
 use crate::trace::Trace;
+use crate::{Options, RULES};
 
 /// The results of all earlier stages.
 pub(super) struct Reasoned<'a> {
@@ -57,20 +63,47 @@ pub(super) struct Reasoned<'a> {
     pub trace: Trace,
 }
 
-pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
+/// The diagnosis of the newest state. `reviewed` are the earlier incidents that its own findings do not report.
+pub(super) fn render(reasoned: &Reasoned<'_>, reviewed: &[Reviewed<'_>], options: &Options<'_>) -> Diagnosis {
+    let (cluster, mut diagnosis) = (reasoned.input.cluster, draft(reasoned));
+    let doubted = reasoned.judgement.doubt.as_ref().and_then(|doubt| doubt.subject(&reasoned.candidates));
+    earlier::add_earlier(cluster, &mut diagnosis, reviewed, options.dismissals, doubted.as_ref());
+    changed::withdraw_outdated_changes(cluster, &mut diagnosis);
+    if let Some(namespace) = options.namespace {
+        diagnosis.limit_to(namespace);
+    }
+    if options.is_stopped && !matches!(diagnosis.limit, Some(Limit::NotCollected | Limit::OneNamespace)) {
+        diagnosis.limit = Some(Limit::Stopped);
+    }
+    for incident in diagnosis.incidents.iter_mut().filter(|_| options.is_excerpt) {
+        incident.still_works.clear();
+        incident.at_risk.clear();
+    }
+    conclusion::complete_answers(&mut diagnosis);
+    diagnosis
+}
+
+/// The diagnosis of an earlier state, with only its own incidents.
+pub(super) fn render_earlier(reasoned: &Reasoned<'_>) -> Diagnosis {
+    let mut diagnosis = draft(reasoned);
+    conclusion::complete_answers(&mut diagnosis);
+    diagnosis
+}
+
+/// The findings and incidents of one state, with their sentences and their commands as text.
+fn draft(reasoned: &Reasoned<'_>) -> Diagnosis {
     let Reasoned { input, candidates, judgement, .. } = reasoned;
     let mut subjects = Subjects::new(input.cluster);
     let all = candidates.iter().chain(reasoned.dismissed.iter().map(|(candidate, _)| candidate));
     let names = odd_names(input, all.flat_map(Candidate::objects));
-    let mut findings = findings(reasoned, &names, &mut subjects);
+    let (mut findings, mut answers) = findings(reasoned, &names, &mut subjects);
     let waiting = input.waiting.unexplained.iter().flat_map(|group| group.pods()).map(|pod| &pod.id).collect();
     let mut incidents = Vec::new();
     for ranked in &reasoned.incidents {
-        let Some((incident, caller)) = incident::incident(reasoned, &findings, &waiting, &names, ranked) else { continue };
-        if let Some(own) = findings.get_mut(incident.root).and_then(Finding::essentials_mut) {
-            own.affected_caller = caller;
-        }
-        incidents.push(incident);
+        let Some(root) = findings.get_mut(ranked.0.root) else { continue };
+        let mut answer = answers.remove(&ranked.0.root).unwrap_or_else(|| answer::of_note(root));
+        answer.fix = root.typed_fix.take().unwrap_or_default();
+        incidents.extend(incident::incident(reasoned, &findings, &waiting, &names, ranked, answer));
     }
     let indices = |wanted: fn(&Candidate) -> bool| candidates.iter().enumerate().filter(|(_, it)| wanted(it)).map(|(at, _)| at).collect();
     let mut not_judged = missing_input::gaps(input);
@@ -86,14 +119,14 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         not_judged.splice(..0, missing_input::about_pod(input, id));
     }
     let doubt = judgement.doubt.as_ref().and_then(|doubt| match doubt {
-        Doubt::Note(at) => Some(findings.get_mut(*at)?.make_doubt()),
+        Doubt::Note(at) => Some(findings.get(*at)?.title.clone()),
         Doubt::Own(wording)
         | Doubt::Requests(wording)
         | Doubt::Unjudged(_, wording)
         | Doubt::Object(_, wording)
         | Doubt::Event(_, wording) => Some(subjects.headline(wording).phrase()),
     });
-    Diagnosis {
+    let mut diagnosis = Diagnosis {
         reasoning: reasoning::reasoning(reasoned, &findings),
         incidents,
         findings,
@@ -114,7 +147,11 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         unjudged: judgement.doubt.iter().flat_map(Doubt::lines).map(|span| Evidence { span: *span, note: Phrase::default() }).collect(),
         check: Vec::new(),
         namespace: None,
-    }
+        past: Vec::new(),
+        doubted_note: if let Some(Doubt::Note(at)) = judgement.doubt { Some(at) } else { None },
+    };
+    check::add_checks(input.cluster, &mut diagnosis);
+    diagnosis
 }
 
 fn dismissed(input: &Input<'_>, names: &[String], candidate: &Candidate) -> Finding {
@@ -123,37 +160,28 @@ fn dismissed(input: &Input<'_>, names: &[String], candidate: &Candidate) -> Find
     Finding { fix: completer.fix(&candidate.fix).phrase(), next: completer.steps(&candidate.next), ..finding }
 }
 
-/// The finding of each candidate, with its objects named.
-fn findings(reasoned: &Reasoned<'_>, names: &[String], subjects: &mut Subjects<'_>) -> Vec<Finding> {
+/// The finding of each candidate, with its objects named, and the beginning of the answer for each root.
+fn findings(reasoned: &Reasoned<'_>, names: &[String], subjects: &mut Subjects<'_>) -> (Vec<Finding>, BTreeMap<usize, Answer>) {
     let Reasoned { input, candidates, causes, .. } = reasoned;
     let owners = Owners::new(input, candidates);
-    let finding = |(at, candidate): (usize, &Candidate)| {
-        let cause = causes.of.get(&at).and_then(|edge| candidates.get(edge.cause));
-        let mut finding = candidate.finding_titled(&subjects.title(candidate, cause));
+    let (mut findings, mut answers) = (Vec::new(), BTreeMap::new());
+    for (at, candidate) in candidates.iter().enumerate() {
+        let edge = causes.of.get(&at);
+        let mut finding = candidate.finding_titled(&subjects.title(candidate, edge.and_then(|edge| candidates.get(edge.cause))));
         owners.name_objects(&mut finding);
-        let essentials = (cause.is_none() && candidate.is_alarm()).then(|| essentials::essentials(input, &owners, candidate, &finding));
-        // A bare symptom claims no cause, so it can stay certain.
-        if candidate.has_open_causes && essentials.as_ref().is_some_and(|own| !own.names_no_cause) {
-            finding.confidence = finding.confidence.min(Confidence::Likely);
-        }
-        finding.evidence.marks = marks::marks(input, candidate, essentials, causes.of.get(&at));
-        let as_impact = finding.reported().map(|_| incident::as_impact(&finding));
-        if let Some((marks, sentence)) = finding.evidence.marks.as_mut().zip(as_impact) {
-            marks.as_impact = Some(sentence);
+        facts::add(input, candidate, edge, &mut finding);
+        if edge.is_none() && candidate.is_alarm() {
+            let (answer, specificity) = answer::of_root(input, &owners, candidate, &finding);
+            answers.insert(at, answer);
+            finding.role = Role::Root(specificity);
+            // A bare symptom claims no cause, so it can stay certain.
+            if candidate.has_open_causes && !finding.names_no_cause() {
+                finding.confidence = finding.confidence.min(Confidence::Likely);
+            }
         }
         let completer = Completer::new(input, names, &finding);
-        finding.next = completer.steps(&candidate.next);
-        match cause {
-            None => finding.set_fix(completer.fix(&candidate.fix)),
-            Some(_) => finding.fix = completer.fix(&candidate.fix).phrase(),
-        }
-        finding
-    };
-    let mut findings: Vec<Finding> = candidates.iter().enumerate().map(finding).collect();
-    for (cascade, _) in &reasoned.incidents {
-        if let Some(own) = findings.get_mut(cascade.root).and_then(Finding::essentials_mut) {
-            own.needs_confirmation = own.is_observed && incident::has_unproved_cause(reasoned, cascade);
-        }
+        let (next, fix) = (completer.steps(&candidate.next), completer.fix(&candidate.fix));
+        findings.push(Finding { next, fix: fix.phrase(), typed_fix: edge.is_none().then_some(fix), ..finding });
     }
-    findings
+    (findings, answers)
 }

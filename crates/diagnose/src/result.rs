@@ -1,5 +1,6 @@
 //! The types of a finished diagnosis, which the outputs print. Start reading at `diagnosis.rs`.
 
+pub mod answer;
 pub mod diagnosis;
 pub mod dismissal;
 pub mod edit;
@@ -7,6 +8,6 @@ pub mod finding;
 pub mod fix;
 pub mod headline;
 pub mod incident;
-pub mod marks;
+pub mod proof;
 pub mod unexplained;
 pub mod verdict;

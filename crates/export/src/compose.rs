@@ -18,24 +18,23 @@ use porthole_base::phrase;
 use porthole_diagnose::result::diagnosis::{Diagnosis, Limit};
 use porthole_diagnose::result::dismissal::Dismissed;
 use porthole_diagnose::result::finding::{Evidence, Finding, Step};
+use porthole_diagnose::result::headline::Subject;
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::chain_steps;
 use porthole_model::change::Change;
 use porthole_model::cluster::{Cluster, Extent};
 use porthole_model::products;
+use porthole_session::next_step::{Case, NextStep};
 use porthole_session::report::excerpt::{Totals, is_excerpt};
 use porthole_session::report::is_complaint;
 use porthole_session::report::{Report, stop_notices};
 
-use crate::answer::{Answer, Subject};
 use crate::clean::printable;
 use crate::composer::{Composer, MAX_PROSE_CHARS, command};
 use crate::counts::{NodeCounts, pods_by_status};
 use crate::document::{Block, Command};
 use crate::line::Quote;
-use crate::next_step::{Case, NextStep};
-use crate::short::confidence_label;
 use crate::words;
 
 /// Quoted lines for one finding of an incident.
@@ -127,8 +126,8 @@ impl Composer<'_> {
         }
         let (posture, notes) = diagnosis.notes();
         self.verdict(diagnosis);
-        for (note, _) in diagnosis.past_incidents() {
-            self.past_incident(note, true);
+        for (note, answer) in diagnosis.past_incidents() {
+            self.past_incident(note, answer, true);
         }
         if diagnosis.incidents.is_empty() && diagnosis.limit == Some(Limit::OnlyManifests) {
             self.paragraph(&words::checked(&diagnosis.looked_at));
@@ -144,7 +143,8 @@ impl Composer<'_> {
 
     /// The headline, if it is about the input as a whole. An incident or a note has its own heading.
     fn verdict(&mut self, diagnosis: &Diagnosis) {
-        let Answer { headline, subject: Subject::Input } = Answer::new(diagnosis) else { return };
+        let Subject::Input = diagnosis.subject() else { return };
+        let headline = diagnosis.headline();
         let text = self.translate(&headline.title);
         self.blocks.push(Block::Heading { severity: None, text });
         if let Some(why) = headline.why.filter(|_| headline.verdict != Verdict::Unexplained) {
@@ -260,7 +260,7 @@ impl Composer<'_> {
         let Some(root) = diagnosis.findings.get(incident.root) else { return };
         let text = self.translate(&with_hidden(diagnosis, incident, &incident.headline));
         self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
-        self.statement_with(root, confidence_label(diagnosis, incident));
+        self.statement_with(root, words::label(incident.answer.label));
         self.paragraph(&root.why);
         self.quotes(lines, MAX_QUOTES);
         if !root.fix.get(self.lang).is_empty() {
@@ -278,8 +278,8 @@ impl Composer<'_> {
             self.commands(steps.into_iter());
         }
         if !matches!(next, NextStep::Check(_)) {
-            self.answered_checks(root);
-            self.check(root.check());
+            self.answered_checks(&incident.answer);
+            self.check(&incident.answer.check.open);
         }
     }
 

@@ -14,6 +14,7 @@ use porthole_diagnose::views::search::Search;
 use porthole_model::change::Change;
 use porthole_model::cluster::{Cluster, Inference};
 use porthole_model::object_ref::ObjectRef;
+use porthole_session::next_step::{Case, NextStep};
 use porthole_session::report::outputs::Outputs;
 use porthole_session::report::{BlockReport, Report, SourceReport, stop_notices};
 
@@ -25,7 +26,6 @@ use crate::json::schema::{
     ObjectJson, PodsJson, ResolvedJson, SourceJson, StepJson, UnexplainedJson, ValueJson,
 };
 use crate::line::Quote;
-use crate::next_step::{Case, NextStep};
 use crate::words::{confidence_id, severity_id};
 
 /// The JSON Schema of the JSON report. A test compares it with the types.
@@ -80,11 +80,11 @@ pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a
         document.earlier.extend(diagnosis.past_incidents().map(|(note, past)| EarlierJson {
             cluster: of,
             state: past.state.id(),
-            rule: &past.rule,
+            rule: &past.recovery.rule,
             subject: object(&note.subject),
-            headline: past.headline.get(lang),
+            headline: past.recovery.fault.get(lang),
             evidence: note.evidence.iter().map(|line| evidence(line, lang, quote)).collect(),
-            check: note.next.iter().map(|step| step.command.as_str()).collect(),
+            check: past.check.open.iter().map(|step| step.command.as_str()).collect(),
         }));
         // After a repair, the logs that were not read again still end in their failures.
         if diagnosis.leading_past_incident().is_none() {
@@ -223,7 +223,7 @@ fn incidents(diagnosis: &Diagnosis, before: usize, cluster: Option<usize>, lang:
             still_works: all(&it.still_works, lang),
             at_risk: all(&it.at_risk, lang),
             alternatives: all(&it.alternatives, lang),
-            check: diagnosis.findings.get(it.root).into_iter().flat_map(Finding::check).map(|step| step.command.as_str()).collect(),
+            check: it.answer.check.open.iter().map(|step| step.command.as_str()).collect(),
         })
         .collect()
 }

@@ -1,12 +1,10 @@
 //! Writes a [`Report`](porthole_session::report::Report) as JSON, terminal text or Markdown, and a [`Scene`](porthole_layout::scene::Scene)
 //! as SVG, Mermaid or draw.io. `svg` is the only painter, for the page too.
 //!
-//! It must not know the page, and does no I/O. Start reading at `answer.rs`, which has the headline and the subject of the answer. `short` has
-//! the parts of an incident, and `next_step` the next step. The page, the terminal, Markdown, the text for an assistant and MCP print these
-//! parts, and decide nothing.
+//! It must not know the page, and does no I/O. Start reading at `compose/short_incident.rs`, which prints the parts of an
+//! [`Answer`](porthole_diagnose::result::answer::Answer). The outputs choose how much of it fits, and decide nothing about the cluster.
 
 pub mod about;
-pub mod answer;
 pub mod captions;
 pub mod clean;
 pub mod compared;
@@ -25,13 +23,11 @@ pub mod lesson;
 pub mod line;
 pub mod markdown;
 pub mod mermaid;
-pub mod next_step;
 pub(crate) mod outline;
 pub mod past_incident;
 pub mod picture;
 pub mod proof;
 pub mod shared_comparison;
-pub mod short;
 pub mod short_comparison;
 pub mod summary;
 pub mod svg;

@@ -4,25 +4,22 @@ use std::collections::BTreeSet;
 
 use porthole_base::span::Span;
 use porthole_base::strings::MASK;
-use porthole_diagnose::render::essentials::{MAX_PROOF_BYTES, shorten_proof};
-use porthole_diagnose::render::quote::{shorten_quote, without_padding};
+use porthole_diagnose::render::quote::{shorten_proof, without_padding};
+use porthole_diagnose::result::answer::{Answer, Gist};
 use porthole_diagnose::result::edit::Edit;
-use porthole_diagnose::result::finding::{Evidence, Finding};
-use porthole_diagnose::result::marks::Gist;
-
-use crate::short::ShortAnswer;
+use porthole_diagnose::result::finding::Evidence;
 
 const MAX_PROOFS: usize = 2;
 
 /// At most two lines that differ, each with its text. That is empty if only the note says something.
 /// The lines of `shown_edits` are left out, and so are those that `line_of` does not have yet.
-pub fn proofs<'a>(answer: &ShortAnswer<'a>, shown_edits: &[Edit], line_of: &dyn Fn(Span) -> Option<String>) -> Vec<(&'a Evidence, String)> {
+pub fn proofs<'a>(answer: &'a Answer, shown_edits: &[Edit], line_of: &dyn Fn(Span) -> Option<String>) -> Vec<(&'a Evidence, String)> {
     // A diff is shown only if all of it fits its lines.
     let has_diff = shown_edits.iter().all(|edit| line_of(edit.span).is_none_or(|line| edit.apply(&line).is_some()));
     let shown_edits = if has_diff { shown_edits } else { &[] };
     let is_edited = |line: Span| shown_edits.iter().any(|edit| (edit.span.source, edit.span.line) == (line.source, line.line));
     let mut chosen: Vec<(&Evidence, String)> = Vec::new();
-    for (evidence, gist) in answer.proofs().into_iter().filter(|(evidence, _)| !is_edited(evidence.span)) {
+    for (evidence, gist) in answer.proof.iter().filter(|(evidence, _)| !is_edited(evidence.span)) {
         let text = match gist {
             Gist::Message(message) => Some(message.clone()),
             Gist::Field(field) => line_of(evidence.span).map(|line| shorten_proof(&readable(&line, Some(field)))),
@@ -30,7 +27,7 @@ pub fn proofs<'a>(answer: &ShortAnswer<'a>, shown_edits: &[Edit], line_of: &dyn 
         };
         let Some(text) = text else { break };
         let is_needless = if text.is_empty() {
-            evidence.note.en.is_empty() || !chosen.is_empty() && !answer.facts.en.is_empty()
+            evidence.note.en.is_empty() || !chosen.is_empty() && !answer.reason.en.is_empty()
         } else {
             chosen.iter().any(|(_, earlier)| repeats(&text, earlier))
         };
@@ -40,16 +37,6 @@ pub fn proofs<'a>(answer: &ShortAnswer<'a>, shown_edits: &[Edit], line_of: &dyn 
     }
     chosen.truncate(MAX_PROOFS - usize::from(!shown_edits.is_empty()));
     chosen
-}
-
-/// The error of a pod whose title gives only its state.
-pub(super) fn unnamed_error(finding: &Finding) -> Option<String> {
-    let own = finding.essentials()?;
-    let is_only_state = own.trouble.as_ref()?.reason.is_empty() && !own.is_bare_symptom && !own.has_reason_in_title;
-    match own.proofs.first()? {
-        (_, Gist::Message(message)) if is_only_state => Some(shorten_quote(message, MAX_PROOF_BYTES / 2)),
-        _ => None,
-    }
 }
 
 /// Whether a long line shares two thirds of its words with another, as the lines of two replicas do.

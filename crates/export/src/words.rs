@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
+use porthole_diagnose::result::answer::Label;
 use porthole_diagnose::result::finding::{Confidence, Severity};
 pub use porthole_diagnose::result::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
 
@@ -20,6 +21,16 @@ pub const fn confidence(confidence: Confidence) -> Text {
         Confidence::Certain => text!("certain", "确定"),
         Confidence::Likely => text!("likely", "很可能"),
         Confidence::Possible => text!("possible", "有可能"),
+    }
+}
+
+/// The words beside the headline of an incident.
+pub fn label(label: Label) -> Text {
+    match label {
+        Label::Confidence(own) => confidence(own),
+        Label::PossibleCommonCause => text!("one cause is possible", "可能是同一原因"),
+        Label::CauseNotRecognised => text!("cause not recognised", "未能识别原因"),
+        Label::CauseNotShown => text!("cause not shown yet", "尚未看到原因"),
     }
 }
 

@@ -17,6 +17,7 @@ use std::sync::OnceLock;
 
 use porthole_base::kind::Kind;
 use porthole_base::strings::without_generated;
+use serde::{Deserialize, Serialize};
 
 pub use self::backends::{Backends, backends, serves};
 pub use self::hosts::{is_same_host, node_of_host};
@@ -38,7 +39,7 @@ const DIRECT_CONTROLLERS: [Kind; 5] = [Kind::DaemonSet, Kind::Job, Kind::Replica
 pub const UNKNOWN_KIND: &str = "Workload";
 
 /// How an answer is known. A guess never supports "certain".
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Basis {
     /// Nothing in the text suggests it, but it is common. It is only "possible".
     Usual,

@@ -13,8 +13,9 @@
 //! | `build::chronology` | Which output is newer, from the signs in `newer`, which `diff` uses too. Later stages ask `timing` |
 //! | `build::earlier` | Where a later output replaces one that showed a failure. The state before that point becomes a separate `Cluster` |
 //! | `build::api_groups` | Which kinds of the same name are different kinds |
-//! | `identity` | Each pod's workload, and whether that is proved or guessed. Only `identity::workload` makes a `WorkloadId` |
+//! | `identity` | Each pod's workload, and whether that is proved or guessed. `identity::workload` makes the `WorkloadId` that findings are compared by, and `identity::groups` the workloads of the diagram and the inspector |
 //! | `client` | How the user runs kubectl, and whether a change reaches the cluster of the text |
+//! | `provenance`, `observations`, `history` | Where a line came from and when; what the text shows beside objects; the earlier states |
 //! | `spec` | What an object declares, in the shape of the API, whichever form was pasted |
 //! | `graph` | References, selectors and calls, for rules, `reach`, what-if and diagrams alike |
 //! | `readiness`, `status` | Whether a pod is ready, and the state of any other kind by the shape of its status |

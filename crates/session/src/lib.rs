@@ -1,12 +1,13 @@
 //! Holds the user's inputs, and runs the stages from bytes to a [`Report`]. [`collect`] builds the commands that fetch inputs.
 //!
 //! It must not know the layout, the page or any process. Start reading at [`Session::analyze`]. Only `unjudged` decides what
-//! the user gave that no format reads.
+//! the user gave that no format reads, and only `next_step` which command of an answer is still to be run.
 
 pub mod collect;
 mod kustomize;
 mod lines;
 mod masked;
+pub mod next_step;
 mod numbering;
 mod output;
 pub mod preview;

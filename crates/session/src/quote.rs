@@ -2,7 +2,7 @@
 
 use porthole_base::folded::{MAX_FOLDED_LINES, continuation_indent, unfold};
 use porthole_base::span::Span;
-use porthole_diagnose::render::essentials::MAX_PROOF_BYTES;
+use porthole_diagnose::render::quote::MAX_PROOF_BYTES;
 use porthole_diagnose::render::quote::shorten_quote;
 use porthole_read::ingest::sources::Source;
 use porthole_read::parse::outline::of_mount;

@@ -19,7 +19,7 @@ pub(crate) type Sentences<'a> = dyn Fn(&Report) -> Vec<String> + 'a;
 pub(super) fn has_same_faults(excerpt: &Diagnosis, input: &Diagnosis) -> bool {
     let is_clear = |diagnosis: &Diagnosis| Verdict::from_diagnosis(diagnosis) == Verdict::Healthy;
     let faults = |diagnosis: &Diagnosis| {
-        let serious = diagnosis.findings.iter().filter(|finding| finding.severity > Severity::Info || finding.past_incident().is_some());
+        let serious = diagnosis.findings.iter().filter(|finding| finding.severity > Severity::Info || finding.is_past());
         serious.map(|finding| (finding.rule.clone(), finding.subject.clone(), finding.severity, finding.title.clone())).collect::<Vec<_>>()
     };
     faults(excerpt) == faults(input) && excerpt.incidents.len() == input.incidents.len() && (is_clear(input) || !is_clear(excerpt))
@@ -42,7 +42,7 @@ pub(super) fn of_incidents(report: &Report) -> Vec<String> {
     let mut all = vec![diagnosis.headline().title.en];
     all.extend(diagnosis.incidents.iter().flat_map(|incident| of_incident(&report.cluster, diagnosis, incident)));
     for (_, past) in diagnosis.past_incidents() {
-        all.extend(past.happened.iter().chain(&past.proofs).chain(&past.missing).map(|sentence| sentence.en.clone()));
+        all.extend(past.happened().chain(&past.recovery.proofs).chain(&past.recovery.missing).map(|sentence| sentence.en.clone()));
     }
     all
 }

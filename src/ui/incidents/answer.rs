@@ -3,7 +3,7 @@
 use porthole_base::i18n::Text;
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
-use porthole_diagnose::result::finding::{Confidence, Evidence, Finding};
+use porthole_diagnose::result::finding::{Evidence, Finding};
 use porthole_diagnose::result::fix::FixLine;
 use porthole_diagnose::result::incident::Incident;
 use yew::prelude::*;
@@ -26,30 +26,24 @@ const CHECK_FIRST: Text = text!(
 );
 
 pub(super) fn incident_answer(app: &App, index: usize, incident: &Incident) -> Html {
-    let Some(answer) = app.state.short_answer() else { return Html::default() };
-    let facts = app.p(answer.facts);
+    let Some(root) = app.state.analysis.as_ref().and_then(|analysis| analysis.finding(incident.root)) else { return Html::default() };
+    let (answer, next) = (&incident.answer, app.state.next_step());
+    let (reason, fix) = (app.p(&answer.reason), next.fix_of(incident));
     html! {
         <>
-            if !facts.is_empty() { <p class="verdict-facts">{ prose(&facts) }</p> }
+            if !reason.is_empty() { <p class="verdict-facts">{ prose(&reason) }</p> }
             <div class="verdict-proof">
-                { short_proofs(app, &answer) }
-                if let Some(line) = answer.root.log_line() { <div class="verdict-log">{ open_log(app, line) }</div> }
+                { short_proofs(app, answer, if fix.is_some() { root.edits() } else { &[] }) }
+                if let Some(line) = root.log_line() { <div class="verdict-log">{ open_log(app, line) }</div> }
             </div>
-            if answer.fix.is_some() {
-                <div class="verdict-next is-fix">{ fix_section(app, answer.root, answer.root.typed_fix().short_lines(app.state.lang), answer.is_check_first()) }</div>
+            if let Some(fix) = fix {
+                <div class="verdict-next is-fix">{ fix_section(app, root, fix.short_lines(app.state.lang), next.precedes_fix_of(incident)) }</div>
             }
-            { next_step(app, &answer.next, answer.root.answered_checks(), false) }
-            if lacks_cause(app, incident, answer.root) { { hand_over(app) } }
-            { short_steps(app, index, incident, &answer) }
+            { next_step(app, &next, &answer.check.answered, false) }
+            if answer.lacks_cause { { hand_over(app) } }
+            { short_steps(app, index, incident) }
         </>
     }
-}
-
-/// Whether the text shows only a symptom, a guess, or a general error that has several possible causes.
-fn lacks_cause(app: &App, incident: &Incident, root: &Finding) -> bool {
-    let has_cause = app.state.analysis.as_ref().is_some_and(|analysis| analysis.summary.diagnosis.causes.contains(&incident.root));
-    let is_general = root.typed_fix().open_causes() > 1 && root.essentials().is_some_and(|own| own.is_general);
-    !has_cause || incident.confidence == Confidence::Possible || is_general
 }
 
 /// The same for a note that is the headline. Its command is the next step of the whole text.
@@ -59,7 +53,9 @@ pub(super) fn note_answer(app: &App, note: &Finding) -> Html {
         <>
             if !note.why.en.is_empty() { <p class="verdict-facts">{ prose(&app.p(&note.why)) }</p> }
             <div class="verdict-proof">{ proof(app, &lines) }</div>
-            if !note.fix.en.is_empty() { <div class="verdict-next is-fix">{ fix_section(app, note, note.typed_fix().short_lines(app.state.lang), false) }</div> }
+            if let Some(fix) = note.typed_fix().filter(|_| !note.fix.en.is_empty()) {
+                <div class="verdict-next is-fix">{ fix_section(app, note, fix.short_lines(app.state.lang), false) }</div>
+            }
         </>
     }
 }

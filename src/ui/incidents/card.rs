@@ -1,5 +1,6 @@
 //! All about an incident: the fold of the open one, and a whole incident for print. The short form is in `answer.rs`.
 
+use porthole_diagnose::result::answer::FixUrgency;
 use porthole_diagnose::result::finding::Step;
 use porthole_diagnose::result::incident::Incident;
 use yew::prelude::*;
@@ -32,10 +33,10 @@ pub(crate) fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
 fn details(app: &App, index: usize) -> Option<Html> {
     let analysis = app.state.analysis.as_ref()?;
     let incident = analysis.summary.diagnosis.incidents.get(index)?;
-    let answer = app.state.short_answer()?;
-    let is_shown = |step: &Step| answer.next.first() == Some(step);
+    let next = app.state.next_step();
+    let is_shown = |step: &Step| next.first() == Some(step);
     let further: Vec<Step> = app.state.next_steps().into_iter().filter(|step| !is_shown(step)).cloned().collect();
-    let has_more_fix = !answer.root.fix.en.is_empty() && answer.fix.as_ref().is_none_or(|fix| fix.is_cut());
+    let has_more_fix = incident.answer.urgency != FixUrgency::Never && next.fix_of(incident).is_none_or(|fix| fix.is_cut());
     Some(html! {
         <>
             { copy_summary(app) }

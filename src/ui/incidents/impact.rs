@@ -2,7 +2,6 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_diagnose::result::incident::Incident;
-use porthole_diagnose::views::glance;
 use yew::prelude::*;
 
 use crate::ui::context::App;
@@ -35,9 +34,7 @@ impl Row {
 }
 
 /// The rows that have something to say.
-pub(crate) fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
-    let Some(analysis) = &app.state.analysis else { return Vec::new() };
-    let hit = glance::impact(&analysis.summary.diagnosis, incident);
+pub(crate) fn impact_rows(incident: &Incident, which: Rows) -> Vec<Row> {
     let row = |class: &'static str, label: Text, all: &[Phrase], first: usize| {
         let (skip, take) = match which {
             Rows::First => (0, first),
@@ -47,9 +44,9 @@ pub(crate) fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Ro
         Row { class, label, phrases: all.iter().skip(skip).take(take).cloned().collect() }
     };
     // The title of an outage may already say who notices.
-    let is_in_title = which != Rows::All && app.state.short_answer().is_some_and(|answer| answer.impact.is_none());
+    let is_in_title = which != Rows::All && incident.answer.short_impact.is_none();
     let rows = [
-        row("is-hit", incidents::HIT, &hit, usize::from(!is_in_title)),
+        row("is-hit", incidents::HIT, &incident.answer.impact, usize::from(!is_in_title)),
         row("is-risk", incidents::RISK, &incident.at_risk, 1),
         row("is-working", incidents::WORKS, &incident.still_works, 0),
     ];
@@ -59,7 +56,7 @@ pub(crate) fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Ro
 /// The rows as a list; nothing if there are none.
 pub(crate) fn impact(app: &App, incident: &Incident, which: Rows) -> Html {
     let numbers = if which == Rows::Rest { Vec::new() } else { number(app, incident).into_iter().collect() };
-    impact_list(app, &impact_rows(app, incident, which), &numbers, which)
+    impact_list(app, &impact_rows(incident, which), &numbers, which)
 }
 
 pub(super) fn impact_list(app: &App, rows: &[Row], numbers: &[usize], which: Rows) -> Html {
@@ -87,5 +84,5 @@ pub(super) fn impact_list(app: &App, rows: &[Row], numbers: &[usize], which: Row
 fn number(app: &App, incident: &Incident) -> Option<usize> {
     let analysis = app.state.analysis.as_ref()?;
     let at = analysis.summary.diagnosis.incidents.iter().position(|other| other.root == incident.root)?;
-    *app.state.step_numbers(at).get(analysis.effects(at).count() + 1)?
+    *app.state.step_numbers(at).get(incident.answer.effects.len() + 1)?
 }

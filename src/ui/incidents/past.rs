@@ -1,12 +1,12 @@
 //! The story of an incident that is no longer open: what happened, what shows that it is over, and the check that is still needed.
 
 use porthole_base::phrase;
-use porthole_diagnose::recovery::{PastIncident, State};
+use porthole_diagnose::result::answer::Answer;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::{Evidence, Finding};
-use porthole_export::next_step::NextStep;
 use porthole_export::past_incident::{Section, sections};
 use porthole_export::words::EARLIER;
+use porthole_session::next_step::NextStep;
 use yew::prelude::*;
 
 use crate::ui::context::App;
@@ -22,20 +22,20 @@ const LINES_SHOWN: usize = 6;
 const MAX_STORIES: usize = 20;
 
 /// How long it lasted, or else what is still missing and the commands that would show it.
-pub(super) fn open_check(app: &App, note: &Finding, past: &PastIncident) -> Html {
-    let is_over = past.state == State::Resolved && past.missing.is_empty();
+pub(super) fn open_check(app: &App, answer: &Answer) -> Html {
+    let (past, check) = (&answer.recovery, &answer.check);
     html! {
         <>
-            if let Some(secs) = past.lasted_secs.filter(|secs| is_over && *secs >= MIN_AGE_SECS) {
+            if let Some(secs) = past.lasted_secs.filter(|secs| *secs >= MIN_AGE_SECS) {
                 <p class="verdict-why">{ app.p(&phrase!("It lasted at least {time}.", "故障至少持续了 {time}。", time = duration(secs))) }</p>
             }
             { for past.missing.iter().map(|sentence| html! { <p class="verdict-facts">{ prose(&app.p(sentence)) }</p> }) }
-            if !note.next.is_empty() { { next_step(app, &NextStep::Check(&note.next), note.answered_checks(), false) } }
+            if !check.open.is_empty() { { next_step(app, &NextStep::Check(&check.open), &check.answered, false) } }
         </>
     }
 }
 
-pub(super) fn story(app: &App, note: &Finding, past: &PastIncident) -> Html {
+pub(super) fn story(app: &App, answer: &Answer) -> Html {
     let section = |section: Section<'_>| {
         html! {
             <div class="past-part">
@@ -49,7 +49,7 @@ pub(super) fn story(app: &App, note: &Finding, past: &PastIncident) -> Html {
             </div>
         }
     };
-    html! { <div class="past">{ for sections(note, past).into_iter().skip(usize::from(!past.missing.is_empty())).map(section) }</div> }
+    html! { <div class="past">{ for sections(answer).into_iter().skip(usize::from(!answer.recovery.missing.is_empty())).map(section) }</div> }
 }
 
 /// The explanation of the fault, and the lines from before and after its repair.
@@ -65,11 +65,11 @@ pub(super) fn further_stories(app: &App, diagnosis: &Diagnosis) -> Html {
         if count > 0 {
             <section class="fold-part earlier">
                 <h3>{ app.t(EARLIER) }<span class="count">{ count }</span></h3>
-                { for diagnosis.further_past_incidents().take(MAX_STORIES).map(|(note, past)| html! {
+                { for diagnosis.further_past_incidents().take(MAX_STORIES).map(|(note, answer)| html! {
                     <div class="earlier-story">
-                        <h4>{ prose(&app.p(&note.title)) }</h4>
-                        { open_check(app, note, past) }
-                        { story(app, note, past) }
+                        <h4>{ prose(&app.p(&answer.headline)) }</h4>
+                        { open_check(app, answer) }
+                        { story(app, answer) }
                         { past_evidence(app, note) }
                     </div>
                 }) }

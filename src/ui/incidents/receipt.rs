@@ -155,7 +155,9 @@ fn unchanged(output: &Phrase) -> Phrase {
 }
 
 fn proves_requests(diagnosis: &Diagnosis, answer: &Answer) -> bool {
-    diagnosis.past_incidents().any(|(note, past)| past.requests_succeed && note.evidence.iter().any(|line| line.span == answer.after.span))
+    diagnosis
+        .past_incidents()
+        .any(|(note, past)| past.recovery.requests_succeed && note.evidence.iter().any(|line| line.span == answer.after.span))
 }
 
 /// The question, the user's answer, and the cause that is possible instead.

@@ -19,9 +19,9 @@ pub(super) fn what_happened(app: &App, incident: &Incident) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let dated = incident.findings().filter_map(|at| {
         let finding = analysis.finding(at)?;
-        Some((finding.evidence.marks.as_ref()?.first_seen_secs?, &finding.title))
+        Some((finding.first_seen_secs()?, &finding.title))
     });
-    let rollout = analysis.finding(incident.root).and_then(|root| root.evidence.marks.as_ref()?.rollout.as_ref());
+    let rollout = incident.answer.rollout.as_ref();
     let mut entries: Vec<(i64, &Phrase)> =
         rollout.map(|(secs, words)| (*secs, words)).into_iter().chain(dated.take(MAX_FINDINGS)).collect();
     entries.order_by_key(|(secs, _)| Reverse(*secs));

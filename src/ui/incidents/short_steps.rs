@@ -4,9 +4,9 @@ use porthole_base::i18n::Text;
 use porthole_base::order::SharedSort;
 use porthole_base::text;
 use porthole_diagnose::result::finding::Confidence;
-use porthole_diagnose::result::incident::{Effect, Incident};
-use porthole_export::short::{ShortAnswer, is_inferred};
+use porthole_diagnose::result::incident::Incident;
 use porthole_export::words::confidence;
+use porthole_model::identity::Basis;
 use yew::prelude::*;
 
 use crate::ui::context::App;
@@ -20,38 +20,37 @@ const BREAKS: Text = text!("What it breaks", "影响了什么");
 const MAY_BREAK: Text = text!("What it may break", "可能影响了什么");
 
 /// The effects and the impact, and then what is at risk.
-pub(super) fn short_steps(app: &App, index: usize, incident: &Incident, answer: &ShortAnswer<'_>) -> Html {
+pub(super) fn short_steps(app: &App, index: usize, incident: &Incident) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let diagnosis = &analysis.summary.diagnosis;
-    let groups: Vec<&[Effect]> = analysis.effects(index).collect();
+    let answer = &incident.answer;
     let numbers = app.state.step_numbers(index);
     let number_of = |step: usize| numbers.get(step).copied().flatten();
     let (mut steps, mut of_impact, mut is_certain) = (Vec::new(), Vec::new(), false);
-    for (at, group) in (1..).zip(&groups) {
+    for (at, group) in (1..).zip(&answer.effects) {
         // An effect may count the same requests as the impact. One line then has both numbers.
-        let Some(finding) = answer.finding_of(diagnosis, group) else {
+        let Some(finding) = group.finding.and_then(|at| analysis.finding(at)) else {
             of_impact.extend(number_of(at));
             continue;
         };
-        is_certain |= !finding.is_possible_effect();
-        let tag = if finding.is_possible_effect() { confidence(Confidence::Possible) } else { INFERRED };
+        is_certain |= group.basis != Basis::Usual;
+        let tag = if group.basis == Basis::Usual { confidence(Confidence::Possible) } else { INFERRED };
         let line = html! {
             <>
                 { prose(first_clause(&app.p(&finding.title))) }
-                if is_inferred(diagnosis, group) { { " " }<span class="tag">{ app.t(tag) }</span> }
-                if group.len() > 1 { { " " }<span class="soft">{ app.p(&incidents::more_notes(group.len() - 1)) }</span> }
+                if group.basis != Basis::Proved { { " " }<span class="tag">{ app.t(tag) }</span> }
+                if group.count > 1 { { " " }<span class="soft">{ app.p(&incidents::more_notes(group.count - 1)) }</span> }
             </>
         };
         steps.push(step("", number_of(at).as_slice(), line));
     }
-    of_impact.extend(number_of(groups.len() + 1));
+    of_impact.extend(number_of(answer.effects.len() + 1));
     // Without a sentence of its own, the impact only names the workloads of the effects.
-    if let Some(impact) = answer.impact.as_ref().filter(|_| !incident.hit.is_empty() || steps.is_empty()) {
+    if let Some(impact) = answer.short_impact.as_ref().filter(|_| !incident.hit.is_empty() || steps.is_empty()) {
         is_certain |= steps.is_empty();
         steps.push(step("verdict-impact", &of_impact, prose(first_clause(&app.p(impact)))));
     }
     steps.order_by_key(|(first, _)| first.unwrap_or(usize::MAX));
-    let mut rows = impact_rows(app, incident, Rows::First);
+    let mut rows = impact_rows(incident, Rows::First);
     rows.retain(|row| !row.is_hit());
     html! {
         <>

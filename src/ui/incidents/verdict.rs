@@ -3,10 +3,10 @@
 use porthole_base::i18n::Text;
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::headline::Subject;
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
-use porthole_export::answer::{Answer, Subject};
-use porthole_export::short::confidence_label;
+use porthole_export::words::label;
 use porthole_export::wrap::columns;
 use porthole_session::report::excerpt::is_excerpt;
 use yew::prelude::*;
@@ -70,7 +70,7 @@ pub(crate) fn verdict(app: &App) -> Html {
                         else { { prose(app.t(why)) } }
                     </p>
                 }
-                if let Some((note, past)) = past { { open_check(app, note, past) } }
+                if let Some((_, answer)) = past { { open_check(app, answer) } }
             </div>
             <div class="verdict-body">
                 if let Some((index, incident)) = shown {
@@ -85,13 +85,12 @@ pub(crate) fn verdict(app: &App) -> Html {
 }
 
 fn without_incident(app: &App, diagnosis: &Diagnosis, headline: &Headline) -> Html {
-    let answer = Answer::new(diagnosis);
-    let past = if let Subject::Past(note, past) = answer.subject { Some((note, past)) } else { None };
-    let note = answer.note();
+    let subject = diagnosis.subject();
+    let past = if let Subject::Past(_, answer) = subject { Some(answer) } else { None };
     html! {
         <>
-            if let Some((note, past)) = past { { story(app, note, past) } }
-            if let Some(note) = note { { note_answer(app, note) } }
+            if let Some(answer) = past { { story(app, answer) } }
+            if let Subject::Note(note) = subject { { note_answer(app, note) } }
             if !diagnosis.unjudged.is_empty() { <div class="unexplained">{ for diagnosis.unjudged.iter().map(|line| evidence_line(app, line, false)) }</div> }
             if diagnosis.incidents.is_empty() { { unexplained(app, &diagnosis.unexplained) } }
             if let Some(change) = diagnosis.last_change.as_ref().filter(|_| past.is_none()) { <p class="last-change">{ prose(&app.p(change)) }</p> }
@@ -120,7 +119,7 @@ pub(crate) fn meta(app: &App, index: usize, incident: &Incident) -> Html {
     html! {
         <p class="verdict-meta">
             { app.t(severity_text(incident.severity)) }
-            if let Some(analysis) = &app.state.analysis { { " · " }{ app.t(confidence_label(&analysis.summary.diagnosis, incident)) } }
+            { " · " }{ app.t(label(incident.answer.label)) }
             if let Some(secs) = app.state.incident_age(index) { { " · " }<span class="verdict-age">{ app.p(&headline_strings::lasting(secs)) }</span> }
         </p>
     }
@@ -140,5 +139,5 @@ pub(crate) fn copy_summary(app: &App) -> Html {
 /// The whole fix for the root cause.
 pub(crate) fn fix(app: &App, incident: &Incident) -> Html {
     let Some(root) = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)) else { return Html::default() };
-    fix_section(app, root, root.typed_fix().lines(app.state.lang), false)
+    fix_section(app, root, incident.answer.fix.lines(app.state.lang), false)
 }

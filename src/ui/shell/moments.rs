@@ -45,6 +45,6 @@ fn shown_moments(state: &AppState) -> Option<&[KeyMoment]> {
     state.drawn_incident()?;
     match state.shown_incident() {
         Some((at, _)) => summary.moments.get(at).map(Vec::as_slice),
-        None => summary.diagnosis.leading_past_incident().map(|(_, past)| past.moments.as_slice()),
+        None => summary.diagnosis.leading_past_incident().map(|(_, past)| past.recovery.moments.as_slice()),
     }
 }

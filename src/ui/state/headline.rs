@@ -5,7 +5,7 @@ use porthole_diagnose::result::finding::{Severity, Step};
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::namespace_filter::none_in;
-use porthole_export::next_step::{Case, NextStep};
+use porthole_session::next_step::{Case, NextStep};
 use porthole_session::report::outputs::Outputs;
 
 use crate::ui::state::AppState;
@@ -82,12 +82,6 @@ impl AppState {
         let (severity, title) =
             self.shown_incident().map_or((first.severity, first.title), |(_, it)| (Some(it.severity), it.headline.clone()));
         Some(Headline { verdict: first.verdict, severity, title, why: first.why })
-    }
-
-    /// The short form of the open incident.
-    pub(crate) fn short_answer(&self) -> Option<porthole_export::short::ShortAnswer<'_>> {
-        let (diagnosis, (_, incident)) = (&self.analysis.as_ref()?.summary.diagnosis, self.shown_incident()?);
-        porthole_export::short::ShortAnswer::new(diagnosis, incident, self.next_step())
     }
 
     fn with_case<'a, T>(&'a self, answer: impl FnOnce(&Case<'a, '_>) -> T) -> Option<T> {

@@ -6,7 +6,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{SourceId, Span};
 use porthole_diagnose::result::diagnosis::Diagnosis;
-use porthole_diagnose::result::finding::{Confidence, Finding, Proof, Severity};
+use porthole_diagnose::result::finding::{Finding, Proof, Severity};
 use porthole_diagnose::result::incident::Incident;
 use porthole_layout::scene::{Drawn, Health, Part, Scene, Shape};
 use porthole_model::object_ref::ObjectRef;
@@ -53,20 +53,15 @@ pub(crate) fn analysed() -> AppState {
     state_after(&state, [Msg::Analysed(analysis(run), Answers::default())])
 }
 
+fn finding(rule: &str, severity: Severity, subject: ObjectRef) -> Finding {
+    let mut finding = Finding::new(rule, subject, Proof::new(Span::default(), Phrase::default()));
+    finding.severity = severity;
+    finding
+}
+
 #[test]
 fn an_object_that_is_not_drawn_can_be_selected() {
-    let about = |subject: ObjectRef| Finding {
-        rule: "deploy-rollout-stuck".to_owned(),
-        severity: Severity::Warning,
-        confidence: Confidence::Certain,
-        subject,
-        also: Vec::new(),
-        title: Phrase::default(),
-        why: Phrase::default(),
-        fix: Phrase::default(),
-        next: Vec::new(),
-        evidence: Proof::new(Span::default(), Phrase::default()),
-    };
+    let about = |subject| finding("deploy-rollout-stuck", Severity::Warning, subject);
     let web = ObjectRef::namespaced(Kind::Deployment, "shop", "web");
     let (stuck, node, pod) = (about(web.clone()), about(ObjectRef::node("a")), about(ObjectRef::pod(Some("shop"), "web-1")));
     let mut analysis = (*analysis(1)).clone();
@@ -273,34 +268,9 @@ fn the_architecture_opens_for_its_room_and_the_open_incident() {
 fn with_incidents() -> AppState {
     let state = with_inputs();
     let plain = analysis(state.run_no);
-    let phrase = porthole_base::i18n::Phrase::default;
-    let finding = Finding {
-        rule: "node-not-ready".to_owned(),
-        severity: Severity::Critical,
-        confidence: Confidence::Certain,
-        subject: ObjectRef::node("a"),
-        also: Vec::new(),
-        title: phrase(),
-        why: phrase(),
-        fix: phrase(),
-        next: Vec::new(),
-        evidence: Proof::new(Span::default(), phrase()),
-    };
-    let incident = |root| Incident {
-        root,
-        effects: Vec::new(),
-        severity: Severity::Critical,
-        confidence: Confidence::Certain,
-        headline: phrase(),
-        hit: Vec::new(),
-        affected: Vec::new(),
-        still_works: Vec::new(),
-        at_risk: Vec::new(),
-        alternatives: Vec::new(),
-        settle: Vec::new(),
-    };
-    let diagnosis =
-        Diagnosis { findings: vec![finding.clone(), finding], incidents: vec![incident(0), incident(1)], ..Diagnosis::default() };
+    let root = finding("node-not-ready", Severity::Critical, ObjectRef::node("a"));
+    let incidents = vec![Incident::new(0, &root), Incident::new(1, &root)];
+    let diagnosis = Diagnosis { findings: vec![root.clone(), root], incidents, ..Diagnosis::default() };
     let summary = ReportSummary { diagnosis: Cow::Owned(diagnosis), ..plain.summary.clone() };
     state_after(&state, [Msg::Analysed(Rc::new(Analysis { summary, ..Analysis::clone(&plain) }), Answers::default())])
 }

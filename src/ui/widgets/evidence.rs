@@ -7,10 +7,11 @@ use porthole_base::i18n::Phrase;
 use porthole_base::strings::cells_of;
 use porthole_base::visible::reveal_for_page;
 use porthole_diagnose::render::quote::shorten_quote;
+use porthole_diagnose::result::answer::Answer;
+use porthole_diagnose::result::edit::Edit;
 use porthole_diagnose::result::finding::Evidence;
 use porthole_export::proof::is_table_header;
 use porthole_export::proof::proofs;
-use porthole_export::short::ShortAnswer;
 use porthole_export::telling::{highlights, pieces};
 use yew::prelude::*;
 
@@ -53,7 +54,7 @@ pub(crate) fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> 
 }
 
 /// The proofs of a short answer, each below its note.
-pub(crate) fn short_proofs(app: &App, answer: &ShortAnswer<'_>) -> Html {
+pub(crate) fn short_proofs(app: &App, answer: &Answer, shown_edits: &[Edit]) -> Html {
     let is_loading = Cell::new(false);
     let line_of = |span| {
         let (_, line) = first_line(app, &Evidence { span, note: Phrase::default() });
@@ -69,7 +70,6 @@ pub(crate) fn short_proofs(app: &App, answer: &ShortAnswer<'_>) -> Html {
             </div>
         }
     };
-    let shown_edits = if answer.fix.is_some() { answer.root.edits() } else { &[] };
     let known = proofs(answer, shown_edits, &line_of);
     html! {
         <>

@@ -6,10 +6,10 @@ use porthole_base::i18n::Phrase;
 use porthole_diagnose::command::Command;
 use porthole_diagnose::result::finding::Step;
 use porthole_diagnose::views::search::Search;
-use porthole_export::next_step::{Case, NextStep};
 use porthole_read::ingest::origin::Origin;
 use porthole_read::ingest::prompt::prompted;
 use porthole_session::Session;
+use porthole_session::next_step::{Case, NextStep};
 use porthole_session::report::Report;
 use porthole_session::report::outputs::Outputs;
 use serde::{Deserialize, Serialize};
@@ -81,10 +81,10 @@ pub fn suggested_commands(report: &Report, screen: &Screen) -> Vec<Step> {
         }
         if let Some(incident) = incident {
             steps.extend(case.open_steps(incident));
-            steps.extend(diagnosis.findings.get(incident.root).into_iter().flat_map(|root| root.check()));
+            steps.extend(&incident.answer.check.open);
         }
     }
-    steps.extend(diagnosis.past_incidents().flat_map(|(note, _)| &note.next).chain(&diagnosis.check));
+    steps.extend(diagnosis.past_incidents().flat_map(|(_, answer)| &answer.check.open).chain(&diagnosis.check));
     steps.extend(diagnosis.not_judged.iter().map(|gap| &gap.step));
     let mut seen = BTreeSet::new();
     steps.into_iter().filter(|step| step.safe && seen.insert(&step.command)).cloned().collect()

@@ -3,7 +3,7 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::span::{Seen, Span};
-use porthole_diagnose::result::finding::{Confidence, Finding, Proof, Severity};
+use porthole_diagnose::result::finding::{Finding, Proof, Severity};
 use porthole_model::cluster::{Endpoint, Inference};
 use porthole_model::component::{Certainty, Placement, Recognised, Role};
 use porthole_model::node::Node;
@@ -118,17 +118,10 @@ pub fn lesson() -> Report {
     });
     list(&mut report, Kind::Node, Reach::All);
     list(&mut report, Kind::Pod, Reach::Namespace("kube-system".to_owned()));
-    let finding = |subject: &ObjectRef| Finding {
-        rule: "example".to_owned(),
-        severity: Severity::Critical,
-        confidence: Confidence::Certain,
-        subject: subject.clone(),
-        also: Vec::new(),
-        title: Phrase::default(),
-        why: Phrase::default(),
-        fix: Phrase::default(),
-        next: Vec::new(),
-        evidence: Proof::new(Span::default(), Phrase::default()),
+    let finding = |subject: &ObjectRef| {
+        let mut finding = Finding::new("example", subject.clone(), Proof::new(Span::default(), Phrase::default()));
+        finding.severity = Severity::Critical;
+        finding
     };
     report.diagnosis.findings = vec![finding(&broken), finding(&expected)];
     report

@@ -9,6 +9,7 @@ use porthole_model::spec::may_be_same_namespace;
 
 use crate::prelude::*;
 use crate::recovery::restart::{is_change, is_restart};
+use crate::result::answer::State;
 use crate::result::diagnosis::Diagnosis;
 use crate::result::finding::Step;
 use crate::result::fix::Fix;
@@ -26,18 +27,17 @@ pub(crate) fn withdraw_outdated_changes(cluster: &Cluster, diagnosis: &mut Diagn
         let is_current = |step: &Step| !is_outdated(step.parsed());
         incident.settle.retain(is_current);
         root.next.retain(is_current);
-        let has_outdated_fix = root.typed_fix().has_command(&is_outdated);
+        let has_outdated_fix = incident.answer.fix.has_command(&is_outdated);
         if has_outdated_fix {
-            root.set_fix(Fix::of_advice(&say!(changed_since).phrase()));
+            root.fix = say!(changed_since).phrase();
+            incident.answer.fix = Fix::of_advice(&root.fix);
             root.evidence.clear_edits();
         }
         // The pods that showed the fault are being replaced, so their logs are no next step.
-        let is_edited =
-            !root.check().is_empty() && changes.iter().any(|change| change.start > last_proof && edits(&change.typed, &root.subject));
-        if (has_outdated_fix || is_edited)
-            && let Some(essentials) = root.essentials_mut()
-        {
-            essentials.awaits_check = true;
+        let is_edited = !incident.answer.check.open.is_empty()
+            && changes.iter().any(|change| change.start > last_proof && edits(&change.typed, &root.subject));
+        if has_outdated_fix || is_edited {
+            incident.answer.state = State::AwaitsCheck;
         }
     }
 }

@@ -10,8 +10,9 @@ use crate::prelude::*;
 use crate::recovery::failure::{Failure, Needs, failures_of, writer_of};
 use crate::recovery::gate::needs_work;
 use crate::recovery::proof::NewerOutputs;
+use crate::result::answer::Check;
 use crate::result::diagnosis::Diagnosis;
-use crate::result::finding::{Finding, Step};
+use crate::result::finding::Finding;
 use crate::texts::recovery_check as texts;
 
 /// The check covers this many objects of a finding, and has this many commands. What is still missing afterwards is asked for then.
@@ -31,38 +32,19 @@ pub(super) enum Output<'a> {
     Access,
 }
 
-/// The commands that would show a repair.
-#[derive(Clone, Default)]
-pub(super) struct Check {
-    pub open: Vec<Step>,
-    /// Those whose newer output has shown what it had to.
-    pub answered: Vec<String>,
-    /// Whether it needs a command of the user that Porthole must not print.
-    pub needs_own_command: bool,
-}
-
-impl Check {
-    pub(super) fn store_in(self, root: &mut Finding) {
-        if let Some(essentials) = root.essentials_mut() {
-            essentials.check = self.open;
-            essentials.needs_own_command = self.needs_own_command;
-        }
-        root.evidence.marks.get_or_insert_default().answered_checks = self.answered;
-    }
-}
-
-/// Stores the check of each incident with its root, and that of an unexplained error with the diagnosis.
+/// Stores the check of each incident with its answer, and that of an unexplained error with the diagnosis.
 pub(crate) fn add_checks(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     let later = cluster.history.earlier.last().map(|state| NewerOutputs::new(&state.cluster, cluster, |line| state.precedes(line)));
-    for incident in &diagnosis.incidents {
+    for incident in &mut diagnosis.incidents {
         let members = || incident.findings().filter_map(|at| diagnosis.findings.get(at));
         let mut needs = Needs::new(cluster, members(), MAX_OBJECTS);
         for effect in members().filter(|member| member.is_possible_effect()).take(MAX_OBJECTS) {
             needs.cause.extend(failures_of(cluster, effect, 1));
         }
-        let Some(root) = diagnosis.findings.get_mut(incident.root) else { continue };
+        let Some(root) = diagnosis.findings.get(incident.root) else { continue };
         let later = later.as_ref().filter(|later| !root.evidence.iter().any(|line| (later.has)(line.span)));
-        check(cluster, root, needs.cause.iter().chain(needs.requests.first()).map(|failure| (failure, false)), later).store_in(root);
+        let failures = needs.cause.iter().chain(needs.requests.first()).map(|failure| (failure, false));
+        incident.answer.check = check(cluster, root, failures, later);
     }
     if let Some(error) = diagnosis.unexplained.first().filter(|_| diagnosis.incidents.is_empty()) {
         let line = error.evidence.span;

@@ -4,11 +4,11 @@ use porthole_base::kind::Kind;
 use porthole_base::span::Span;
 use porthole_model::object_ref::ObjectRef;
 
-use crate::recovery::State;
 use crate::recovery::failure::{Failure, Needs};
 use crate::recovery::gate::objection;
 use crate::recovery::outcome::Outcome;
 use crate::recovery::proof::{NewerOutputs, TestResult};
+use crate::result::answer::State;
 use crate::result::finding::Finding;
 
 pub(super) type Tested<'a> = (Failure<'a>, TestResult);

@@ -267,6 +267,6 @@ impl<'a> Needs<'a> {
 
 /// A controller may also log what it has reported in an event.
 fn rests_on_events(cluster: &Cluster, finding: &Finding) -> bool {
-    let Some((marks, first)) = finding.evidence.marks.as_ref().zip(finding.evidence.iter().next()) else { return false };
-    marks.first_seen_secs.is_some() && (marks.log_line.is_none() || cluster.is_in_event(first.span))
+    let Some(first) = finding.evidence.iter().next() else { return false };
+    finding.first_seen_secs.is_some() && (finding.log_line.is_none() || cluster.is_in_event(first.span))
 }

@@ -15,11 +15,12 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::pods::on_lost_node;
 use serde::{Deserialize, Serialize};
 
-use crate::recovery::State;
 use crate::recovery::follow_up::index::Index;
 use crate::recovery::outcome::Outcome;
+use crate::result::answer::State;
 use crate::result::diagnosis::Diagnosis;
 use crate::result::finding::{Confidence, Evidence, Finding, Severity, Step};
+use crate::result::headline::Subject;
 use crate::result::incident::Incident;
 use crate::result::verdict::Verdict;
 
@@ -57,7 +58,8 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
     let (earlier, later) = (Index::new(before), Index::new(after));
     // The proof for each finding of the incidents that are no longer open, if the new texts have it.
     let mut past = BTreeMap::new();
-    for (note, incident) in after.past_incidents() {
+    for (note, answer) in after.past_incidents() {
+        let incident = &answer.recovery;
         let proof = note.evidence.iter().take(incident.proofs.len()).find(|line| new(&line.span));
         past.extend(incident.members.iter().map(|(rule, subject, is_over)| ((rule, WorkloadId::of(subject)), proof.filter(|_| *is_over))));
     }
@@ -69,9 +71,10 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
             None => answer(at, &earlier, cluster, &later, &new),
         });
     }
-    for (note, incident) in before.past_incidents().filter(|(note, _)| !note.next.is_empty()) {
+    for (note, answer) in before.past_incidents().filter(|(note, _)| !note.next.is_empty()) {
+        let incident = &answer.recovery;
         let proof = past.get(&(&incident.rule, WorkloadId::of(&note.subject))).copied().flatten();
-        answers.extend(proof.and_then(|line| recovered(&incident.headline, note, line)));
+        answers.extend(proof.and_then(|line| recovered(&incident.fault, note, line)));
     }
     if answers.is_empty() { found(&earlier, after, &new).into_iter().collect() } else { answers }
 }
@@ -79,32 +82,43 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
 /// How the headline has changed, or that a part of its check is answered. `line` is the new output.
 pub fn change_of_answer(before: &Diagnosis, after: &Diagnosis, line: Evidence) -> Option<Answer> {
     let (was, now) = (before.headline().title, after.headline().title);
-    let state = |finding: &Finding| finding.past_incident().map(|past| past.state);
     let has_cause = after.incidents.first().is_some_and(|first| after.causes.contains(&first.root));
     let outcome = match (leading(before), leading(after)) {
-        (Some(old), Some(new)) if state(old) == state(new) && old.rule == new.rule && is_same_workload(old, new) => {
+        (Some(old), Some(new))
+            if old.past == new.past && old.finding.rule == new.finding.rule && is_same_workload(old.finding, new.finding) =>
+        {
             if Verdict::from_diagnosis(before) == Verdict::from_diagnosis(after) {
-                (new.answered_checks().len() > old.answered_checks().len()).then_some(Outcome::PartlyChecked)?
+                (new.answered_checks > old.answered_checks).then_some(Outcome::PartlyChecked)?
             } else {
                 Outcome::Changed
             }
         }
         _ if was == now => return None,
-        (_, Some(new)) if state(new) == Some(State::Unconfirmed) => Outcome::Unconfirmed,
-        (_, Some(new)) if state(new) == Some(State::Resolved) => Outcome::Resolved,
-        (Some(old), Some(new)) if has_cause && is_same_workload(old, new) && state(old).is_none() => Outcome::Explained,
+        (_, Some(new)) if new.past == Some(State::Unconfirmed) => Outcome::Unconfirmed,
+        (_, Some(new)) if new.past == Some(State::Resolved) => Outcome::Resolved,
+        (Some(old), Some(new)) if has_cause && is_same_workload(old.finding, new.finding) && old.past.is_none() => Outcome::Explained,
         _ if before.incidents.is_empty() && !after.incidents.is_empty() => Outcome::New,
         _ => Outcome::Changed,
     };
     Some(Answer { outcome, now: Some(now).filter(|now| *now != was), was, before: line.clone(), after: line })
 }
 
-/// The finding that the headline is about.
-fn leading(diagnosis: &Diagnosis) -> Option<&Finding> {
-    match diagnosis.incidents.first() {
-        Some(incident) => diagnosis.findings.get(incident.root),
-        None => diagnosis.headline_and_note().1,
-    }
+/// What the headline is about.
+struct Leading<'a> {
+    finding: &'a Finding,
+    /// The state of an incident that is no longer open.
+    past: Option<State>,
+    answered_checks: usize,
+}
+
+fn leading(diagnosis: &Diagnosis) -> Option<Leading<'_>> {
+    let (finding, past, answered_checks) = match diagnosis.subject() {
+        Subject::Incident(incident) => (diagnosis.findings.get(incident.root)?, None, incident.answer.check.answered.len()),
+        Subject::Past(note, answer) => (note, Some(answer.state), answer.check.answered.len()),
+        Subject::Note(note) => (note, None, 0),
+        Subject::Input => return None,
+    };
+    Some(Leading { finding, past, answered_checks })
 }
 
 fn is_same_workload(one: &Finding, other: &Finding) -> bool {
@@ -243,5 +257,5 @@ fn health_now(cluster: &Cluster, object: &ObjectRef) -> Health {
 
 /// How well the evidence shows a finding. Its reported confidence also rises when it is explained, which confirms nothing.
 fn strength(finding: &Finding) -> Confidence {
-    if finding.essentials().is_some_and(|own| own.is_observed) { Confidence::Certain } else { finding.confidence }
+    if finding.is_observed { Confidence::Certain } else { finding.confidence }
 }

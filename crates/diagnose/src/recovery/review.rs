@@ -9,13 +9,14 @@ use porthole_model::statement::Carrier;
 
 use crate::prelude::*;
 use crate::read::standing::requests::{Outage, outage_of};
-use crate::recovery::check::{Check, check};
+use crate::recovery::EarlierIncident;
+use crate::recovery::check::check;
 use crate::recovery::decision::{Signs, Tested, decide, result, test};
 use crate::recovery::failure::{Failure, Needs, failures_of};
 use crate::recovery::matcher::Matcher;
 use crate::recovery::outcome::Outcome;
 use crate::recovery::proof::{NewerOutputs, TestResult};
-use crate::recovery::{EarlierIncident, State};
+use crate::result::answer::{Check, State};
 use crate::result::finding::Finding;
 
 /// This many objects of a finding are searched for new pods.

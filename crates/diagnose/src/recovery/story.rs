@@ -1,4 +1,4 @@
-//! Adds the earlier incidents to a finished diagnosis: an open one as it was, and any other as a note with its story.
+//! Adds the earlier incidents to the diagnosis that `render` is making: an open one as it was, and any other with its recovery.
 
 use std::collections::BTreeMap;
 
@@ -8,15 +8,15 @@ use porthole_model::identity::{WorkloadId, runs_pods};
 
 use crate::judge::all_clear::Doubted;
 use crate::prelude::*;
-use crate::recovery::check::Check;
+use crate::recovery::NOTE_ID;
 use crate::recovery::decision::Tested;
 use crate::recovery::proof::TestResult;
 use crate::recovery::review::Reviewed;
-use crate::recovery::{NOTE_ID, PastIncident, State};
+use crate::result::answer::{Answer, Check, Gist, Recovery, State};
 use crate::result::diagnosis::{Diagnosis, Limit};
 use crate::result::dismissal::{Dismissal, Dismissed};
 use crate::result::finding::{Evidence, Finding};
-use crate::result::marks::Marks;
+use crate::result::incident::PastIncident;
 use crate::result::verdict::Verdict;
 use crate::texts::recovery_story as texts;
 use crate::views::glance;
@@ -37,19 +37,23 @@ pub(crate) fn add_earlier(
     for incident in reviewed {
         match incident.state {
             None => reopen(cluster, diagnosis, incident, dismissals),
-            Some(state) => notes.extend(note(cluster, incident, state).map(|note| (incident, note))),
+            Some(state) => notes.extend(past(cluster, incident, state).map(|(note, answer)| (incident, note, answer))),
         }
     }
-    notes.retain(|(_, note)| !is_dismissed(diagnosis, note, dismissals));
-    notes.order_by_key(|(incident, note)| (incident.allows_all_clear(note), incident.state == Some(State::Gone)));
-    if let Some((incident, note)) = notes.first_mut().filter(|_| diagnosis.incidents.is_empty()) {
-        make_headline(diagnosis, incident, note, doubted);
+    notes.retain(|(_, note, _)| !is_dismissed(diagnosis, note, dismissals));
+    notes.order_by_key(|(incident, note, _)| (incident.allows_all_clear(note), incident.state == Some(State::Gone)));
+    if let Some((incident, note, answer)) = notes.first_mut().filter(|_| diagnosis.incidents.is_empty()) {
+        make_headline(diagnosis, incident, note, answer, doubted);
     }
-    diagnosis.findings.extend(notes.into_iter().map(|(_, note)| note));
+    for (_, note, answer) in notes {
+        diagnosis.past.push(PastIncident { note: diagnosis.findings.len(), answer: Answer { headline: note.title.clone(), ..answer } });
+        diagnosis.findings.push(note);
+    }
 }
 
 /// Puts an earlier incident above any remark on the rest of the text, unless that shows new trouble of its own objects or of users.
-fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut Finding, doubted: Option<&Doubted>) {
+/// Its note must be the next finding that is added.
+fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut Finding, answer: &mut Answer, doubted: Option<&Doubted>) {
     let is_read = matches!(diagnosis.limit, None | Some(Limit::NoState | Limit::Unsettled | Limit::Unjudged | Limit::ErrorsContinue));
     let has_remark = diagnosis.doubt.is_some() || !diagnosis.unexplained.is_empty();
     let is_troubled = match doubted {
@@ -70,14 +74,13 @@ fn make_headline(diagnosis: &mut Diagnosis, incident: &Reviewed<'_>, note: &mut 
         && !is_troubled
         && (has_remark || Verdict::from_diagnosis(diagnosis) == Verdict::Healthy)
     {
-        note.title = say!(resolved, what = note.past_incident().map_or_default(|past| past.headline.clone())).phrase();
+        note.title = say!(resolved, what = answer.recovery.fault).phrase();
     } else {
         return;
     }
-    diagnosis.doubt = Some(note.make_doubt());
-    if let Some(past) = note.evidence.marks.as_mut().and_then(|marks| marks.past.as_mut()) {
-        past.remark = remark.filter(|_| !is_troubled);
-    }
+    diagnosis.doubt = Some(note.title.clone());
+    diagnosis.doubted_note = Some(diagnosis.findings.len());
+    answer.recovery.remark = remark.filter(|_| !is_troubled);
 }
 
 fn is_dismissed(diagnosis: &mut Diagnosis, finding: &Finding, dismissals: &[Dismissal]) -> bool {
@@ -145,19 +148,16 @@ fn reopen(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>,
         incident.settle.clear();
         root.next.clear();
         // The restart has added a revision, so that a plain rollback would now return to the broken one.
-        let mut fix = root.typed_fix().into_owned();
-        fix.withdraw(&|command| {
+        incident.answer.fix.withdraw(&|command| {
             is_relative_undo(command) || reviewed.successors.keys().any(|old| command.words().any(|word| word == old.name))
         });
-        root.set_fix(fix);
+        root.fix = incident.answer.fix.phrase();
+        incident.answer.state = State::AwaitsCheck;
     }
     root.why = root.why.wording().then(&remark).phrase();
-    if let Some(essentials) = root.essentials_mut() {
-        essentials.facts = essentials.facts.wording().then(&remark).phrase();
-        essentials.awaits_check = reviewed.restart.is_some();
-    }
+    incident.answer.reason = incident.answer.reason.wording().then(&remark).phrase();
     if !reviewed.check.open.is_empty() {
-        reviewed.check.clone().store_in(root);
+        incident.answer.check = reviewed.check.clone();
     }
     let places: BTreeMap<usize, usize> = earlier.incident.findings().zip(diagnosis.findings.len()..).collect();
     incident.renumber(&|at| places.get(at).copied());
@@ -170,8 +170,9 @@ fn reopen(cluster: &Cluster, diagnosis: &mut Diagnosis, reviewed: &Reviewed<'_>,
     diagnosis.incidents.insert(place, incident);
 }
 
-fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Finding> {
-    let earlier = &reviewed.earlier;
+/// The note and the answer for an incident that is no longer open.
+fn past(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<(Finding, Answer)> {
+    let (earlier, before) = (&reviewed.earlier, &reviewed.earlier.incident.answer);
     let root = earlier.members().next()?;
     let what = &root.title;
     let (mut proofs, mut lines) = (Vec::new(), Vec::new());
@@ -186,7 +187,7 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
             lines.push(Evidence { span, note: say!(note_newer).phrase() });
         }
     }
-    let best = root.essentials().and_then(|own| root.evidence.iter().nth(own.proofs.first()?.0));
+    let best = before.proof.first().map(|(line, _)| line);
     let mut lines = lines.iter().chain(best).chain(root.evidence.iter());
     let mut evidence = lines.next().map(|first| Proof::new(first.span, first.note.clone()))?;
     lines.for_each(|line| evidence.add(line.span, line.note.clone()));
@@ -194,16 +195,16 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
     let unchecked = results().skip(1).filter(|(effect, works)| works.is_none() && effect.severity > Severity::Info);
     let is_over = |at: usize, works: &Option<bool>| state == State::Resolved && (at == 0 || *works == Some(true));
     let is_confirmed = state == State::Resolved && reviewed.missing().is_empty();
-    let past = PastIncident {
-        state,
+    let past = Recovery {
         rule: root.rule.clone(),
-        headline: what.clone(),
-        happened: happened(cluster, reviewed, root),
+        fault: what.clone(),
+        course: course(cluster, reviewed),
         moments: moments::of_past(cluster, earlier.state, &earlier.diagnosis, &earlier.incident, is_confirmed),
         proofs,
         requests_succeed: reviewed.requests.as_ref().is_some_and(|(_, outcome)| outcome.works()),
         lasted_secs: glance::age_and_start(&earlier.state.cluster, &earlier.diagnosis, &earlier.incident)
-            .and_then(|(secs, first)| first.map(|_| secs)),
+            .and_then(|(secs, first)| first.map(|_| secs))
+            .filter(|_| is_confirmed),
         missing: reviewed.missing(),
         remark: None,
         not_checked: unchecked.take(MAX_SENTENCES).map(|(effect, _)| effect.title.clone()).collect(),
@@ -213,39 +214,37 @@ fn note(cluster: &Cluster, reviewed: &Reviewed<'_>, state: State) -> Option<Find
             .collect(),
     };
     let (title, fix) = match state {
-        State::Unconfirmed => (say!(unconfirmed, what), say!(fix_check)),
+        State::Open | State::AwaitsCheck | State::Unconfirmed => (say!(unconfirmed, what), say!(fix_check)),
         State::Gone => (say!(gone, what), say!(fix_gone)),
         State::Resolved if past.missing.is_empty() => (say!(over, what), say!(fix_none)),
         State::Resolved => (say!(requests_unchecked, what), say!(fix_check)),
     };
     let Check { open, answered, .. } = reviewed.check.clone();
-    let (next, answered_checks) = match state {
-        State::Unconfirmed if open.is_empty() => (root.check().to_vec(), Vec::new()),
+    let (open, answered) = match state {
+        State::Unconfirmed if open.is_empty() => (before.check.open.clone(), Vec::new()),
         // The workload may come back, or the list may have been copied only in part.
-        State::Gone if runs_pods(&root.subject.kind) => (root.check().to_vec(), Vec::new()),
+        State::Gone if runs_pods(&root.subject.kind) => (before.check.open.clone(), Vec::new()),
         _ if past.missing.is_empty() && reviewed.requests.iter().all(|(_, outcome)| !matches!(outcome, TestResult::Fails)) => {
             (Vec::new(), Vec::new())
         }
         _ => (open, answered),
     };
-    evidence.marks = Some(Box::new(Marks { past: Some(past), answered_checks, ..Marks::default() }));
-    Some(Finding {
-        rule: NOTE_ID.to_owned(),
-        severity: Severity::Info,
-        also: Vec::new(),
+    let proof = evidence.iter().take(past.proofs.len() + 1).map(|line| (line.clone(), Gist::Unknown)).collect();
+    let note = Finding {
+        confidence: root.confidence,
         title: title.phrase(),
+        why: root.why.clone(),
         fix: fix.phrase(),
-        next,
-        evidence,
-        ..reviewed.moved(root)
-    })
+        next: open.clone(),
+        ..Finding::new(NOTE_ID, reviewed.successors.get(&root.subject).unwrap_or(&root.subject).clone(), evidence)
+    };
+    let check = Check { open, answered, needs_own_command: false };
+    Some((note, Answer { state, reason: before.reason.clone(), proof, check, recovery: past, ..Answer::default() }))
 }
 
-fn happened(cluster: &Cluster, reviewed: &Reviewed<'_>, root: &Finding) -> Vec<Phrase> {
+fn course(cluster: &Cluster, reviewed: &Reviewed<'_>) -> Vec<Phrase> {
     let earlier = &reviewed.earlier;
-    let mut sentences: Vec<Phrase> =
-        root.essentials().map(|own| own.facts.clone()).into_iter().filter(|facts| !facts.en.is_empty()).collect();
-    sentences.extend(glance::impact(&earlier.diagnosis, &earlier.incident).first().map(|impact| say!(impact, impact).phrase()));
+    let mut sentences = Vec::from_iter(earlier.incident.answer.impact.first().map(|impact| say!(impact, impact).phrase()));
     match glance::age_and_start(&earlier.state.cluster, &earlier.diagnosis, &earlier.incident) {
         Some((_, Some(first))) => sentences.push(say!(first_sign, time = first.utc()).phrase()),
         Some((secs @ 1.., None)) => sentences.push(say!(lasted, time = age(secs)).phrase()),

@@ -1,6 +1,5 @@
 //! Turns a candidate into a finding, and a suggestion into a step.
 
-use porthole_base::i18n::Phrase;
 use porthole_model::cluster::Cluster;
 
 use crate::candidate::Candidate;
@@ -30,21 +29,18 @@ impl Candidate {
         let mut title = title.phrase();
         trim_end(&mut title);
         Finding {
-            rule: self.id.to_owned(),
             severity: self.severity,
             confidence: self.confidence,
-            subject: self.subject.clone(),
             also: self.also.clone(),
             title,
             why: self.why.phrase(),
-            fix: Phrase::default(),
-            next: Vec::new(),
-            evidence: self.evidence.map(Wording::phrase).conclusive_if(self.is_conclusive()),
+            ..Finding::new(self.id, self.subject.clone(), self.evidence.map(Wording::phrase))
         }
     }
 
+    /// Whether its lines show why the fault happens, so that only the fix is left to do.
     /// A certain symptom is not a proved cause. A likely cause counts if the text shows the exact change that fixes it.
-    fn is_conclusive(&self) -> bool {
+    pub(super) fn is_conclusive(&self) -> bool {
         let has_change = self.fix_commands.is_some() || !self.evidence.edits().is_empty();
         let is_symptom = self.depth < Depth::Cause || self.is_vague() || self.is_symptom();
         let is_certain_cause = self.confidence == Confidence::Certain && !is_symptom;

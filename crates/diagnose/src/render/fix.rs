@@ -14,7 +14,7 @@ const AND_THEN: Text = text!("and then", "然后执行");
 
 impl Fix {
     /// The whole fix as one text.
-    pub(crate) fn phrase(&self) -> Phrase {
+    pub fn phrase(&self) -> Phrase {
         let mut whole = Phrase::default();
         for clause in &self.clauses {
             let Phrase { en, zh } = clause.phrase();
@@ -83,7 +83,7 @@ impl Clause {
 }
 
 impl Prose {
-    pub(crate) fn phrase(&self) -> Phrase {
+    pub fn phrase(&self) -> Phrase {
         let text = |lang| {
             let mut text = String::new();
             for piece in self.pieces(lang) {

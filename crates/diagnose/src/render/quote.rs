@@ -149,6 +149,20 @@ fn shape(clause: &str) -> String {
     unquoted.flat_map(str::chars).filter(|character| character.is_alphabetic()).collect()
 }
 
+/// Three rows of a terminal. A shorter quote is often cut into fragments.
+pub const MAX_PROOF_BYTES: usize = 190;
+const MAX_LONG_PROOF_BYTES: usize = 300;
+
+/// A line as short as it can be without losing words that the catalogue has read.
+pub fn shorten_proof(line: &str) -> String {
+    let short = shorten_quote(line, MAX_PROOF_BYTES);
+    let is_kept = |words: Range<usize>| line.get(words).is_none_or(|words| short.contains(words.trim()));
+    if !short.contains('…') || fixed_words(line).into_iter().all(|(_, words)| is_kept(words)) {
+        return short;
+    }
+    shorten_quote(line, MAX_LONG_PROOF_BYTES)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -7,9 +7,11 @@ use porthole_base::order::SharedSort;
 use porthole_model::object_ref::ObjectRef;
 use serde::{Deserialize, Serialize};
 
+use crate::result::answer::Answer;
 use crate::result::dismissal::Dismissed;
 use crate::result::finding::{Evidence, Finding, Severity, Step};
-use crate::result::incident::Incident;
+use crate::result::headline::Subject;
+use crate::result::incident::{Incident, PastIncident};
 use crate::result::unexplained::Unexplained;
 
 /// Findings, the incidents they form, and what was checked.
@@ -60,6 +62,12 @@ pub struct Diagnosis {
     /// The namespace to which the user has limited it.
     #[doc(hidden)]
     pub namespace: Option<String>,
+    /// Those that still need a check come first.
+    #[doc(hidden)]
+    pub past: Vec<PastIncident>,
+    /// The index of the finding whose title is the `doubt`.
+    #[doc(hidden)]
+    pub doubted_note: Option<usize>,
 }
 
 /// A message that no longer describes a fault.
@@ -125,8 +133,26 @@ impl Diagnosis {
     #[doc(hidden)]
     pub fn notes(&self) -> (Vec<usize>, Vec<usize>) {
         let (posture, mut notes) = self.of_no_incident();
-        notes.retain(|at| self.findings.get(*at).is_some_and(|note| note.past_incident().is_none()));
+        notes.retain(|at| self.findings.get(*at).is_some_and(|note| !note.is_past()));
         (posture, notes)
+    }
+
+    /// The incidents that are no longer open, each with its note.
+    #[doc(hidden)]
+    pub fn past_incidents(&self) -> impl Iterator<Item = (&Finding, &Answer)> {
+        self.past.iter().filter_map(|past| Some((self.findings.get(past.note)?, &past.answer)))
+    }
+
+    /// The one that the headline is about.
+    #[doc(hidden)]
+    pub fn leading_past_incident(&self) -> Option<(&Finding, &Answer)> {
+        if let Subject::Past(note, answer) = self.subject() { Some((note, answer)) } else { None }
+    }
+
+    /// All but that one.
+    #[doc(hidden)]
+    pub fn further_past_incidents(&self) -> impl Iterator<Item = (&Finding, &Answer)> {
+        self.past_incidents().skip(usize::from(self.leading_past_incident().is_some()))
     }
 
     /// The first finding in no incident that is not about hardening.

@@ -6,14 +6,17 @@ use porthole_base::i18n::Phrase;
 use porthole_base::span::Span;
 use porthole_catalogue::entries::entry;
 use porthole_catalogue::schema::Tag;
+use porthole_model::identity::Basis;
 use porthole_model::object_ref::{NODE, ObjectRef};
 use serde::{Deserialize, Serialize};
 
 use crate::command::Command;
-use crate::recovery::PastIncident;
+use crate::recovery::NOTE_ID;
 use crate::result::edit::Edit;
-use crate::result::marks::{Essentials, Marks, Reported};
+use crate::result::fix::Fix;
+pub use crate::result::proof::{Evidence, Proof};
 use crate::rule_with_id;
+use crate::views::moments::KeyMoment;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Severity {
@@ -34,14 +37,6 @@ pub enum Confidence {
     Likely,
     /// A line states it directly.
     Certain,
-}
-
-/// A line of the user's text that proves something.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Evidence<Note = Phrase> {
-    pub span: Span,
-    /// What the line shows.
-    pub note: Note,
 }
 
 /// A command to run next.
@@ -73,108 +68,9 @@ pub fn node_in_words(node: &str) -> Phrase {
     if node == NODE { porthole_base::phrase!("the affected node", "相关节点") } else { Phrase::untranslated(node) }
 }
 
-/// A proof can have a line for each pod, so comparing a new line with all others would take quadratic time.
-const MAX_COMPARED_LINES: usize = 1_000;
-
-/// Evidence that cannot be empty, so that no finding lacks it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proof<Note = Phrase> {
-    first: Evidence<Note>,
-    rest: Vec<Evidence<Note>>,
-    edits: Vec<Edit>,
-    /// Whether the lines show why the fault happens, so that only the fix is left to do.
-    #[serde(default)]
-    is_conclusive: bool,
-    #[serde(default)]
-    #[doc(hidden)]
-    pub marks: Option<Box<Marks>>,
-}
-
-impl<Note> Proof<Note> {
-    /// A proof that starts with one line.
-    pub fn new(span: Span, note: Note) -> Self {
-        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new(), is_conclusive: false, marks: None }
-    }
-
-    /// Adds a line, unless it is among the first thousand of the proof.
-    #[must_use]
-    pub fn and(mut self, span: Span, note: Note) -> Self {
-        self.add(span, note);
-        self
-    }
-
-    pub(crate) fn add(&mut self, span: Span, note: Note) {
-        if self.iter().take(MAX_COMPARED_LINES).all(|have| have.span != span) {
-            self.rest.push(Evidence { span, note });
-        }
-    }
-
-    /// Adds a line directly after the first, unless the proof has it.
-    pub(crate) fn add_second(&mut self, span: Span, note: Note) {
-        let count = self.rest.len();
-        self.add(span, note);
-        let added = self.rest.len() - count;
-        self.rest.rotate_right(added);
-    }
-
-    /// Moves a line that the proof already has to the front.
-    #[must_use]
-    pub fn led_by(mut self, span: Span) -> Self {
-        if let Some(at) = self.rest.iter().position(|it| it.span == span) {
-            let lead = self.rest.remove(at);
-            self.rest.insert(0, std::mem::replace(&mut self.first, lead));
-        }
-        self
-    }
-
-    /// Attaches an edit that fixes the fault. Use it only for an edit that is clearly right.
-    #[must_use]
-    pub(crate) fn with_edit(mut self, edit: Option<Edit>) -> Self {
-        self.edits.extend(edit);
-        self
-    }
-
-    /// The same lines and edits, with other notes.
-    pub(crate) fn map<New>(&self, note: impl Fn(&Note) -> New) -> Proof<New> {
-        let line = |it: &Evidence<Note>| Evidence { span: it.span, note: note(&it.note) };
-        Proof {
-            first: line(&self.first),
-            rest: self.rest.iter().map(line).collect(),
-            edits: self.edits.clone(),
-            is_conclusive: self.is_conclusive,
-            marks: self.marks.clone(),
-        }
-    }
-
-    #[must_use]
-    pub(crate) fn conclusive_if(self, is_conclusive: bool) -> Self {
-        Self { is_conclusive, ..self }
-    }
-
-    pub(crate) fn is_conclusive(&self) -> bool {
-        self.is_conclusive
-    }
-
-    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Evidence<Note>> {
-        std::iter::once(&mut self.first).chain(&mut self.rest)
-    }
-
-    pub(crate) fn clear_edits(&mut self) {
-        self.edits.clear();
-    }
-
-    pub(crate) fn edits(&self) -> &[Edit] {
-        &self.edits
-    }
-
-    /// The lines, the strongest first.
-    pub fn iter(&self) -> impl Iterator<Item = &Evidence<Note>> {
-        std::iter::once(&self.first).chain(&self.rest)
-    }
-}
-
 /// A statement about the cluster with its evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Finding {
     /// The rule's id.
     pub rule: String,
@@ -193,86 +89,203 @@ pub struct Finding {
     pub next: Vec<Step>,
     /// The lines that prove it.
     pub evidence: Proof,
+    pub(crate) role: Role,
+    /// What happens in a few words, unless it is a note.
+    pub(crate) brief: Option<Phrase>,
+    /// The parts of `fix`, for a note. The answer of an incident has those of its root.
+    pub(crate) typed_fix: Option<Fix>,
+    /// Whether its evidence is certain, even if that leaves the cause open.
+    pub(crate) is_observed: bool,
+    pub(crate) call: Option<Box<Call>>,
+    /// Whether it is a program's report of a failed call or request.
+    pub(crate) is_relay: bool,
+    /// Only an alert or the user's failed request has one.
+    pub(crate) reported: Option<Reported>,
+    /// The sentence about the impact that says the same as its title.
+    pub(crate) as_impact: Option<Phrase>,
+    pub(crate) log_line: Option<Span>,
+    pub(crate) first_seen_secs: Option<i64>,
+    /// What the text dates about it.
+    pub(crate) moments: Vec<KeyMoment>,
+    pub(crate) absent_part: Option<String>,
+    /// Whether it is about a part that every namespace needs.
+    pub(crate) is_of_platform: bool,
+    pub(crate) peers: Vec<ObjectRef>,
+    pub(crate) failed_step: Option<StartStep>,
+}
+
+/// A finding's place in a chain of cause and effect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Role {
+    /// A fault that follows from no other.
+    Root(Specificity),
+    /// It follows from another finding, which the text proves or suggests, or which is merely usual.
+    Effect(Basis),
+    Note,
+}
+
+/// How much a root says about its cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) enum Specificity {
+    /// It only shows that something fails.
+    Symptom,
+    /// The same, but its title quotes a reason or guesses one.
+    SymptomWithHint,
+    /// Its reason is known only in general terms, such as a refused connection.
+    General,
+    Specific,
+}
+
+/// A call that fails.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Call {
+    pub from: ObjectRef,
+    pub to: ObjectRef,
+    /// Why, in two or three words.
+    pub label: Phrase,
+    pub is_callee_at_fault: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reported {
+    /// The namespace of the failing application, if the symptom shows it.
+    pub(crate) namespace: Option<String>,
+}
+
+/// A step that a pod takes before its program runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StartStep {
+    Schedule,
+    Mount,
+    Sandbox,
+    Pull,
+    Configure,
+    Start,
 }
 
 impl Finding {
+    /// A note without words or commands.
+    #[doc(hidden)]
+    pub fn new(rule: &str, subject: ObjectRef, evidence: Proof) -> Self {
+        Self {
+            rule: rule.to_owned(),
+            severity: Severity::Info,
+            confidence: Confidence::Certain,
+            subject,
+            also: Vec::new(),
+            title: Phrase::default(),
+            why: Phrase::default(),
+            fix: Phrase::default(),
+            next: Vec::new(),
+            evidence,
+            role: Role::Note,
+            brief: None,
+            typed_fix: None,
+            is_observed: false,
+            call: None,
+            is_relay: false,
+            reported: None,
+            as_impact: None,
+            log_line: None,
+            first_seen_secs: None,
+            moments: Vec::new(),
+            absent_part: None,
+            is_of_platform: false,
+            peers: Vec::new(),
+            failed_step: None,
+        }
+    }
+
     /// Its fix as changes to the user's lines; empty unless they are evidently right.
     pub fn edits(&self) -> &[Edit] {
-        &self.evidence.edits
-    }
-
-    #[doc(hidden)]
-    pub fn is_relay(&self) -> bool {
-        self.evidence.marks.as_ref().is_some_and(|marks| marks.is_relay)
-    }
-
-    #[doc(hidden)]
-    pub fn reported(&self) -> Option<&Reported> {
-        self.evidence.marks.as_ref()?.reported.as_ref()
-    }
-
-    #[doc(hidden)]
-    pub fn essentials(&self) -> Option<&Essentials> {
-        self.evidence.marks.as_ref()?.essentials.as_ref()
-    }
-
-    pub(crate) fn essentials_mut(&mut self) -> Option<&mut Essentials> {
-        self.evidence.marks.as_mut()?.essentials.as_mut()
-    }
-
-    /// The id of the article about the part of the cluster whose absence it reports.
-    #[doc(hidden)]
-    pub fn absent_part(&self) -> Option<&str> {
-        self.evidence.marks.as_ref()?.absent_part.as_deref()
-    }
-
-    /// For the root of an incident, its cause in a few words.
-    #[doc(hidden)]
-    pub fn brief(&self) -> Option<&Phrase> {
-        self.essentials()?.brief.as_ref()
-    }
-
-    /// For the root of an incident, the other objects, or one pod of each other workload, that fail just as its subject does.
-    #[doc(hidden)]
-    pub fn peers(&self) -> &[ObjectRef] {
-        self.essentials().map_or(&[], |essentials| &essentials.peers)
-    }
-
-    /// For the root of an incident, the commands that would show its repair.
-    #[doc(hidden)]
-    pub fn check(&self) -> &[Step] {
-        self.essentials().map_or(&[], |essentials| &essentials.check)
-    }
-
-    /// The commands of that check whose output has already shown what it had to.
-    #[doc(hidden)]
-    pub fn answered_checks(&self) -> &[String] {
-        self.evidence.marks.as_ref().map_or(&[], |marks| &marks.answered_checks)
-    }
-
-    /// Whether its cause is merely the usual one.
-    #[doc(hidden)]
-    pub fn is_possible_effect(&self) -> bool {
-        self.evidence.marks.as_ref().is_some_and(|marks| marks.is_possible_effect)
-    }
-
-    #[doc(hidden)]
-    pub fn past_incident(&self) -> Option<&PastIncident> {
-        self.evidence.marks.as_ref()?.past.as_ref()
-    }
-
-    #[doc(hidden)]
-    pub fn has_tag(&self, tag: Tag) -> bool {
-        rule_with_id(&self.rule).is_some_and(|rule| rule.tags.contains(&tag)) || entry(&self.rule).is_some_and(|entry| entry.has_tag(tag))
-    }
-
-    #[doc(hidden)]
-    pub fn log_line(&self) -> Option<Span> {
-        self.evidence.marks.as_ref()?.log_line
+        self.evidence.edits()
     }
 
     /// All objects of the finding, the subject first.
     pub fn objects(&self) -> impl Iterator<Item = &ObjectRef> + Clone {
         std::iter::once(&self.subject).chain(&self.also)
+    }
+}
+
+#[doc(hidden)]
+impl Finding {
+    /// Whether it is a fault that follows from no other.
+    pub const fn is_root(&self) -> bool {
+        matches!(self.role, Role::Root(_))
+    }
+
+    /// Whether it is a root that only shows that something fails.
+    pub fn is_bare_symptom(&self) -> bool {
+        matches!(self.role, Role::Root(specificity) if specificity < Specificity::General)
+    }
+
+    /// Whether it is a bare symptom whose title neither quotes a reason nor guesses one.
+    pub fn names_no_cause(&self) -> bool {
+        self.role == Role::Root(Specificity::Symptom)
+    }
+
+    /// Whether its cause is merely the usual one.
+    pub fn is_possible_effect(&self) -> bool {
+        self.role == Role::Effect(Basis::Usual)
+    }
+
+    /// Whether it stands for an incident that is no longer open.
+    pub fn is_past(&self) -> bool {
+        self.rule == NOTE_ID
+    }
+
+    pub const fn brief(&self) -> Option<&Phrase> {
+        self.brief.as_ref()
+    }
+
+    /// For a root, its cause in a few words.
+    pub fn root_brief(&self) -> Option<&Phrase> {
+        self.brief().filter(|_| self.is_root())
+    }
+
+    pub const fn typed_fix(&self) -> Option<&Fix> {
+        self.typed_fix.as_ref()
+    }
+
+    pub fn call(&self) -> Option<&Call> {
+        self.call.as_deref()
+    }
+
+    pub const fn reported(&self) -> Option<&Reported> {
+        self.reported.as_ref()
+    }
+
+    /// Whether its title says the same as a sentence about the impact.
+    pub fn says_impact(&self, impact: &Phrase) -> bool {
+        self.as_impact.as_ref() == Some(impact)
+    }
+
+    /// The first line of its proof that is in a log.
+    pub const fn log_line(&self) -> Option<Span> {
+        self.log_line
+    }
+
+    /// Seconds from its first message to the end of the text.
+    pub const fn first_seen_secs(&self) -> Option<i64> {
+        self.first_seen_secs
+    }
+
+    /// The id of the article about the part of the cluster whose absence it reports.
+    pub fn absent_part(&self) -> Option<&str> {
+        self.absent_part.as_deref()
+    }
+
+    /// For a root, the other objects, or one pod of each other workload, that fail just as its subject does. None is the cause of the others.
+    pub fn peers(&self) -> &[ObjectRef] {
+        &self.peers
+    }
+
+    /// For a root, where its pods fail, if that is one step before their program runs.
+    pub const fn failed_step(&self) -> Option<StartStep> {
+        self.failed_step
+    }
+
+    pub fn has_tag(&self, tag: Tag) -> bool {
+        rule_with_id(&self.rule).is_some_and(|rule| rule.tags.contains(&tag)) || entry(&self.rule).is_some_and(|entry| entry.has_tag(tag))
     }
 }

@@ -1,12 +1,9 @@
 //! A fix as typed parts: advice, possible causes, and commands as values. Outputs print them, and no logic reads their words.
 
-use std::borrow::Cow;
-
 use porthole_base::i18n::Phrase;
 use serde::{Deserialize, Serialize};
 
 use crate::command::Command;
-use crate::result::finding::Finding;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fix {
@@ -49,22 +46,6 @@ pub enum FixLine {
     Prose(String),
     Cause(String),
     Command { line: String, makes_changes: bool },
-}
-
-impl Finding {
-    /// A finding that a user of the library has built has only the text of its fix.
-    #[doc(hidden)]
-    pub fn typed_fix(&self) -> Cow<'_, Fix> {
-        match self.evidence.marks.as_ref().and_then(|marks| marks.fix.as_ref()) {
-            Some(fix) => Cow::Borrowed(fix),
-            None => Cow::Owned(Fix::of_advice(&self.fix)),
-        }
-    }
-
-    pub(crate) fn set_fix(&mut self, fix: Fix) {
-        self.fix = fix.phrase();
-        self.evidence.marks.get_or_insert_default().fix = Some(fix);
-    }
 }
 
 impl Fix {

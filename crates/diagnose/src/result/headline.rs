@@ -4,9 +4,10 @@ use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::text;
 
-use crate::recovery::State;
+use crate::result::answer::{Answer, State};
 use crate::result::diagnosis::{Diagnosis, Limit};
 use crate::result::finding::{Finding, Severity};
+use crate::result::incident::Incident;
 use crate::result::verdict::Verdict;
 
 /// The headline when checks ran and found no fault.
@@ -81,12 +82,16 @@ pub struct Headline {
     pub why: Option<Text>,
 }
 
-impl Finding {
-    /// Marks it as the note that the diagnosis gives as its doubt, and returns that doubt.
-    pub(crate) fn make_doubt(&mut self) -> Phrase {
-        self.evidence.marks.get_or_insert_default().is_doubt = true;
-        self.title.clone()
-    }
+/// What the headline is about.
+#[derive(Clone, Copy)]
+pub enum Subject<'a> {
+    Incident(&'a Incident),
+    /// An incident that is resolved, gone or not confirmed, with its note.
+    Past(&'a Finding, &'a Answer),
+    /// A finding that is no incident, but answers the question, such as an alert.
+    Note(&'a Finding),
+    /// The input as a whole, or an error that nothing explains.
+    Input,
 }
 
 impl Diagnosis {
@@ -96,22 +101,33 @@ impl Diagnosis {
         self.headline_and_note().0
     }
 
-    /// The headline, and the finding that it names if that is in no incident.
     #[doc(hidden)]
-    pub fn headline_and_note(&self) -> (Headline, Option<&Finding>) {
+    pub fn subject(&self) -> Subject<'_> {
+        if let Some(incident) = self.incidents.first() {
+            return Subject::Incident(incident);
+        }
+        let Some(note) = self.headline_and_note().1 else { return Subject::Input };
+        self.answer_of_past(note).map_or(Subject::Note(note), |answer| Subject::Past(note, answer))
+    }
+
+    fn answer_of_past(&self, note: &Finding) -> Option<&Answer> {
+        self.past_incidents().find(|(own, _)| std::ptr::eq(*own, note)).map(|(_, answer)| answer)
+    }
+
+    /// The headline, and the finding that it names if that is in no incident.
+    fn headline_and_note(&self) -> (Headline, Option<&Finding>) {
         let verdict = Verdict::from_diagnosis(self);
         let quote = |severity, title, why| (Headline { verdict, severity: Some(severity), title, why }, None);
         let worded = |title: Phrase, why| Headline { verdict, severity: None, title, why: Some(why) };
         let state = |title: Text, why| (worded(title.into(), why), None);
-        // The notes about earlier incidents are added last, and replace the doubt about the current outputs.
-        let doubted = || self.findings.iter().rfind(|note| note.evidence.marks.as_ref().is_some_and(|marks| marks.is_doubt));
+        let doubted = self.doubted_note.and_then(|at| self.findings.get(at));
         if let Some(incident) = self.incidents.first() {
             return quote(incident.severity, self.with_skipped(&incident.headline), None);
         }
         if let Some(title) = self.doubt.clone().filter(|_| self.limit == Some(Limit::OneNamespace)) {
             return (worded(title, NO_FAULT_WHY), None);
         }
-        if let Some((note, past)) = doubted().and_then(|note| Some((note, note.past_incident()?))) {
+        if let Some((note, past)) = doubted.and_then(|note| Some((note, self.answer_of_past(note)?))) {
             let is_over = past.state == State::Resolved && note.next.is_empty();
             let why = (verdict == Verdict::Healthy).then_some(NO_FAULT_WHY);
             return (Headline { verdict, severity: (!is_over).then_some(note.severity), title: note.title.clone(), why }, Some(note));
@@ -128,7 +144,7 @@ impl Diagnosis {
                 Some(Limit::Unjudged) => IN_DOUBT_WHY,
                 _ => UNSETTLED_WHY,
             };
-            return match doubted() {
+            return match doubted {
                 Some(note) => (quote(note.severity, doubt, None).0, Some(note)),
                 None => (worded(doubt, why), None),
             };

@@ -9,7 +9,7 @@ use porthole_model::query::pods::list_names;
 
 use crate::result::diagnosis::Diagnosis;
 use crate::result::finding::Finding;
-use crate::result::marks::Trouble;
+use crate::result::incident::Trouble;
 
 /// Two can fail alike by chance, and their own titles say more.
 const MIN_WORKLOADS: usize = 3;
@@ -46,7 +46,7 @@ pub fn rows_of(diagnosis: &Diagnosis, is_listed: &dyn Fn(usize) -> bool) -> Vec<
     let mut rows = Vec::new();
     let mut alike: BTreeMap<_, Vec<(usize, &Finding, &Trouble)>> = BTreeMap::new();
     for (at, incident) in diagnosis.incidents.iter().enumerate().filter(|(at, _)| is_listed(*at)) {
-        match diagnosis.findings.get(incident.root).and_then(|root| Some((root, root.essentials()?.trouble.as_ref()?))) {
+        match diagnosis.findings.get(incident.root).zip(incident.trouble.as_ref()) {
             Some((root, trouble)) => {
                 alike.entry((incident.severity, &root.rule, &trouble.reason, &trouble.predicate.en)).or_default().push((at, root, trouble));
             }

@@ -1,7 +1,6 @@
-//! The summary at the top of an incident: who is affected, since when, and what to run next.
+//! Since when an incident has lasted, and which of its commands are left to run.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use porthole_base::command_line::CommandLine;
 use porthole_base::i18n::Phrase;
@@ -10,10 +9,9 @@ use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
 use porthole_base::time::{Stamp, age};
-use porthole_catalogue::schema::Tag;
 use porthole_model::cluster::Cluster;
 use porthole_model::health::Health;
-use porthole_model::identity::{WorkloadId, is_same_host};
+use porthole_model::identity::is_same_host;
 use porthole_model::moment::{self, Grade, Moment, MomentKind};
 use porthole_model::object_ref::{NODE, ObjectRef};
 use porthole_model::pod::{BACK_OFF_CAP_SECS, Pod};
@@ -22,50 +20,12 @@ use porthole_model::query::pods::{on_lost_node, pod_status};
 use crate::families::hanging;
 use crate::read::standing::RECENT_SECS;
 use crate::result::diagnosis::Diagnosis;
-use crate::result::finding::{Confidence, Finding, Place, Severity, Step};
+use crate::result::finding::{Confidence, Finding, Place, Step};
 use crate::result::incident::Incident;
 
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;
 const MAX_OBJECTS_OF_FINDING: usize = 16;
-
-/// Who loses what: the computed impact, or else the workloads that fail because of the incident. Empty if the text does not show it.
-pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
-    let Some(root) = diagnosis.findings.get(incident.root).filter(|_| incident.hit.is_empty()) else { return incident.hit.clone() };
-    if root.subject.kind == Kind::Cluster && root.has_tag(Tag::BlocksKubectl) {
-        return vec![phrase!("Every `kubectl` command with this configuration fails.", "使用这份配置的 `kubectl` 命令都会失败。")];
-    }
-    if root.subject.kind == Kind::Cluster && root.has_tag(Tag::BlocksApi) {
-        return vec![phrase!(
-            "Nobody can read or change objects through this API server.",
-            "所有人都无法通过这个 API Server 读取或修改对象。"
-        )];
-    }
-    let effects = incident.effects.iter().filter_map(|it| diagnosis.findings.get(it.finding)).filter(|it| it.severity > Severity::Info);
-    let pods = effects
-        .filter(|it| it.evidence.marks.as_ref().is_none_or(|marks| !marks.has_ready_replica))
-        .map(|it| &it.subject)
-        .filter(|it| it.kind == Kind::Pod && !it.is_stand_in() && !WorkloadId::of(it).is_same(WorkloadId::of(&root.subject)));
-    let names: Vec<&str> = pods.map(|it| it.workload().1).collect::<BTreeSet<_>>().into_iter().collect();
-    vec![match names.as_slice() {
-        [] => return Vec::new(),
-        [one] => phrase!("{one} fails as a result.", "{one} 因此出现故障。", one = one),
-        [one, other] => phrase!("{one} and {other} fail as a result.", "{one} 和 {other} 因此出现故障。", one = one, other = other),
-        [one, other, ..] => phrase!(
-            "{n} workloads fail as a result, among them {one} and {other}.",
-            "{one}、{other} 等 {n} 个工作负载因此出现故障。",
-            n = names.len(),
-            one = one,
-            other = other
-        ),
-    }]
-}
-
-/// Whether the text proves the cause, so that the fix comes before any further check.
-pub fn is_proved(diagnosis: &Diagnosis, incident: &Incident) -> bool {
-    let Some(root) = diagnosis.findings.get(incident.root) else { return false };
-    root.evidence.is_conclusive() && incident.confidence >= root.confidence && root.essentials().is_none_or(|own| !own.needs_confirmation)
-}
 
 /// What to run next, without the commands that were answered: those that settle the incident, else those of its effects, else a wider
 /// search. Empty once the cause is certain and its own commands are answered, because the next step is then the fix.
@@ -124,7 +84,7 @@ pub(crate) fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: 
     let end = moment::newest_time(cluster);
     let objects = findings().flat_map(|it| it.objects().take(MAX_OBJECTS_OF_FINDING)).take(MAX_OBJECTS);
     let of_states = objects.filter(|id| cluster.health(id) != Health::Healthy).filter_map(|id| start_of_trouble(cluster, id));
-    let of_messages = findings().filter_map(|finding| finding.evidence.marks.as_ref()?.first_seen_secs);
+    let of_messages = findings().filter_map(|finding| finding.first_seen_secs());
     let first = of_states.chain(of_messages.map(|secs| Stamp(end.0.saturating_sub(secs)))).min();
     let dated_secs = first.map(|first| end.0.saturating_sub(first.0));
     // Ages count from when the output was printed, which can be much later than the newest time in it.

@@ -152,7 +152,7 @@ fn while_failing(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) 
 
 /// The moments that a finding has from its messages. A failure in a different workload from the root's is an effect.
 fn of_finding(finding: &Finding, root: &Finding) -> Vec<KeyMoment> {
-    let mut moments = finding.evidence.marks.as_ref().map_or_default(|marks| marks.moments.clone());
+    let mut moments = finding.moments.clone();
     if !WorkloadId::of(&finding.subject).is_same(WorkloadId::of(&root.subject)) {
         moments.retain(|moment| moment.stage != Stage::Change);
         for moment in moments.iter_mut().filter(|moment| matches!(moment.stage, Stage::Failure | Stage::Logged)) {

@@ -35,7 +35,7 @@ pub fn none_in(namespace: &str, hidden: usize) -> Phrase {
 
 impl Finding {
     fn concerns(&self, namespace: &str) -> bool {
-        let is_shared = self.subject.home().is_none() || self.evidence.marks.as_ref().is_some_and(|marks| marks.is_of_platform);
+        let is_shared = self.subject.home().is_none() || self.is_of_platform;
         is_shared || self.objects().any(|id| id.home() == Some(namespace))
     }
 }
@@ -71,6 +71,8 @@ impl Diagnosis {
         let new_index = |at: &usize| new_indices.get(*at).copied().flatten();
         self.posture = self.posture.iter().filter_map(new_index).collect();
         self.causes = self.causes.iter().filter_map(new_index).collect();
+        self.doubted_note = None;
+        self.past.retain_mut(|past| new_index(&past.note).inspect(|at| past.note = *at).is_some());
         for incident in &mut self.incidents {
             incident.renumber(&new_index);
         }

@@ -137,7 +137,13 @@ impl<'a> Both<'a> {
         }
         let fate = self.fate_of_missing(finding);
         if fate == Outcome::NotShown {
-            let check = finding.check().last().map(|step| step.command.as_str());
+            let incident = self
+                .older
+                .diagnosis
+                .incidents
+                .iter()
+                .find(|it| self.older.diagnosis.findings.get(it.root).is_some_and(|root| std::ptr::eq(root, finding)));
+            let check = incident.and_then(|incident| incident.answer.check.open.last()).map(|step| step.command.as_str());
             let command = check.or_else(|| self.older.block(before.as_ref()?.span)?.command.as_deref());
             let what = words::not_shown(finding, command);
             return Some((Point { fate: Outcome::NotShown, what, objects, before, after: None }, false));

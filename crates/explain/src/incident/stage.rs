@@ -1,7 +1,7 @@
 //! The stages of a pod's startup.
 
 use porthole_diagnose::result::finding::Finding;
-use porthole_diagnose::result::marks::StartStep;
+use porthole_diagnose::result::finding::StartStep;
 use porthole_model::object_ref::ObjectRef;
 
 /// Ordered as the stages happen.
@@ -32,7 +32,7 @@ pub enum Stage {
 /// The stage at which a finding says that one of its pods fails.
 pub fn failed_stage(finding: &Finding, pod: &ObjectRef) -> Option<Stage> {
     let is_alike = finding.subject.workload() == pod.workload() && finding.objects().any(|id| id == pod);
-    Some(match finding.essentials().filter(|_| is_alike)?.failed_step? {
+    Some(match finding.failed_step().filter(|_| is_alike)? {
         StartStep::Schedule => Stage::Scheduled,
         StartStep::Mount => Stage::Volumes,
         StartStep::Sandbox => Stage::Network,

@@ -5,12 +5,11 @@ use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
 use porthole_base::{phrase, text};
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::headline::Subject;
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::views::chain_steps;
-use porthole_diagnose::views::glance::is_proved;
 use porthole_session::report::Report;
 
-use crate::answer::{Answer, Subject};
 use crate::clean::printable;
 use crate::composer::Composer;
 use crate::document::{Block, Quotation};
@@ -94,8 +93,8 @@ pub fn assistant_text(report: &Report, lang: Lang, source: &Source<'_>, paste: &
         writer.around(error.evidence.span, source);
         writer.end(rank, false);
     }
-    for (note, _) in diagnosis.further_past_incidents().take(MAX_SECTIONS) {
-        writer.composer.past_incident(note, false);
+    for (note, answer) in diagnosis.further_past_incidents().take(MAX_SECTIONS) {
+        writer.composer.past_incident(note, answer, false);
         writer.end(Rank::OtherError, true);
     }
     writer.composer.gaps(&[(&report.cluster, diagnosis)], usize::MAX);
@@ -162,9 +161,9 @@ impl Writer<'_> {
     /// The headline and the next step, unless they are those of an open incident. The headline always fits.
     fn answer(&mut self, diagnosis: &Diagnosis) {
         let start = self.composer.blocks.len();
-        match Answer::new(diagnosis).subject {
+        match diagnosis.subject() {
             Subject::Incident(_) => {}
-            Subject::Past(note, _) => self.composer.past_incident(note, true),
+            Subject::Past(note, answer) => self.composer.past_incident(note, answer, true),
             Subject::Note(note) => self.composer.note(note, diagnosis),
             Subject::Input => self.composer.verdict(diagnosis),
         }
@@ -196,7 +195,7 @@ impl Writer<'_> {
         self.end(proof_rank, true);
         self.composer.blocks = answer;
         self.end(answer_rank, false);
-        if !is_proved(diagnosis, incident) {
+        if !incident.answer.is_proved {
             self.composer.state(&report.cluster, &root.subject);
             let lines = chain_steps::lines(diagnosis, incident);
             lines.get(&incident.root).into_iter().flatten().take(1).for_each(|it| self.around(it.span, source));

@@ -8,9 +8,9 @@ use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::search::Search;
 use porthole_model::cluster::Cluster;
 use porthole_model::query::pods::list_names;
+use porthole_session::next_step::{Case, NextStep};
 
 use crate::composer::Composer;
-use crate::next_step::{Case, NextStep};
 use crate::words;
 
 impl Composer<'_> {

@@ -1,6 +1,7 @@
 //! The check of a repair, and the story of an incident that is no longer open, as blocks.
 
 use porthole_base::phrase;
+use porthole_diagnose::result::answer::Answer;
 use porthole_diagnose::result::finding::{Finding, Step};
 
 use crate::composer::Composer;
@@ -17,21 +18,20 @@ impl Composer<'_> {
         }
     }
 
-    /// The commands of a finding's check that need not be run again.
-    pub(super) fn answered_checks(&mut self, finding: &Finding) {
-        if !finding.answered_checks().is_empty() {
+    /// The commands of a check that need not be run again.
+    pub(super) fn answered_checks(&mut self, answer: &Answer) {
+        if !answer.check.answered.is_empty() {
             self.label(words::ALREADY_CHECKED);
         }
-        for command in finding.answered_checks() {
+        for command in &answer.check.answered {
             self.item(0, &phrase!("`{command}`", "`{command}`", command = command));
         }
     }
 
-    pub(super) fn past_incident(&mut self, note: &Finding, is_full: bool) {
-        let Some(past) = note.past_incident() else { return };
-        let text = self.translate(&note.title);
+    pub(super) fn past_incident(&mut self, note: &Finding, answer: &Answer, is_full: bool) {
+        let text = self.translate(&answer.headline);
         self.blocks.push(Block::Heading { severity: None, text });
-        for section in sections(note, past) {
+        for section in sections(answer) {
             self.label(section.label);
             for sentence in section.sentences {
                 self.item(0, sentence);
@@ -44,7 +44,7 @@ impl Composer<'_> {
             self.label(words::WHY);
             self.paragraph(&note.why);
         }
-        self.answered_checks(note);
-        self.check(&note.next);
+        self.answered_checks(answer);
+        self.check(&answer.check.open);
     }
 }

@@ -4,18 +4,21 @@ use std::rc::Rc;
 
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_diagnose::result::answer::Answer;
 use porthole_diagnose::result::diagnosis::Diagnosis;
-use porthole_diagnose::result::fix::FixLine;
+use porthole_diagnose::result::edit::Edit;
+use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::fix::{Fix, FixLine};
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::views::alike::Group;
+use porthole_model::identity::Basis;
+use porthole_session::next_step::{Case, NextStep};
 
 use crate::clean::printable;
 use crate::compose::with_hidden;
 use crate::composer::{Composer, MAX_PROSE_CHARS, MAX_QUOTED_CHARS};
 use crate::document::{Block, Command, Quotation};
-use crate::next_step::{Case, NextStep};
 use crate::proof::proofs;
-use crate::short::{ShortAnswer, confidence_label};
 use crate::words;
 
 /// Further steps are only counted.
@@ -26,30 +29,31 @@ impl Composer<'_> {
     pub(super) fn short_incident(&mut self, diagnosis: &Diagnosis, incident: &Incident, group: Option<&Group>) {
         let search = Rc::clone(&self.search);
         let next = Case::new(diagnosis, &search, &self.outputs).next_step(Some(incident));
-        let Some(answer) = ShortAnswer::new(diagnosis, incident, next) else { return };
-        let text = self.translate(&with_hidden(diagnosis, incident, group.map_or(&incident.headline, |group| &group.title)));
+        let (Some(root), answer) = (diagnosis.findings.get(incident.root), &incident.answer) else { return };
+        let text = self.translate(&with_hidden(diagnosis, incident, group.map_or(&answer.headline, |group| &group.title)));
         self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
         if let Some(group) = group {
             self.paragraph(&group.shared);
         }
-        self.statement_with(answer.root, confidence_label(diagnosis, incident));
-        self.paragraph(answer.facts);
-        self.proofs(&answer);
-        self.impact(diagnosis, &answer);
-        if answer.is_check_first() {
-            self.next_step(&answer.next);
-            self.fix(&answer);
+        let fix = next.fix_of(incident);
+        self.statement_with(root, words::label(answer.label));
+        self.paragraph(&answer.reason);
+        self.proofs(answer, if fix.is_some_and(shows_diff) { root.edits() } else { &[] });
+        self.impact(diagnosis, answer);
+        if next.precedes_fix_of(incident) {
+            self.next_step(&next);
+            self.fix(root, fix);
         } else {
-            self.fix(&answer);
-            if matches!(answer.next, NextStep::Check(_)) {
-                self.answered_checks(answer.root);
+            self.fix(root, fix);
+            if matches!(next, NextStep::Check(_)) {
+                self.answered_checks(answer);
             }
-            self.next_step(&answer.next);
+            self.next_step(&next);
         }
     }
 
-    fn proofs(&mut self, answer: &ShortAnswer<'_>) {
-        let chosen = proofs(answer, if shows_diff(answer) { answer.root.edits() } else { &[] }, &|span| Some((self.quote)(span).text));
+    fn proofs(&mut self, answer: &Answer, shown_edits: &[Edit]) {
+        let chosen = proofs(answer, shown_edits, &|span| Some((self.quote)(span).text));
         let quotations: Vec<Quotation> = chosen
             .into_iter()
             .map(|(evidence, text)| Quotation {
@@ -75,17 +79,16 @@ impl Composer<'_> {
     }
 
     /// Who notices, and the steps that lead there.
-    fn impact(&mut self, diagnosis: &Diagnosis, answer: &ShortAnswer<'_>) {
-        let titles = answer.effects(diagnosis, 0).into_iter().map(|(effect, is_inferred)| {
-            if effect.is_possible_effect() {
-                phrase!("{title} (possible)", "{title}（有可能）", title = effect.title)
-            } else if is_inferred {
-                phrase!("{title} (inferred)", "{title}（推断）", title = effect.title)
-            } else {
-                effect.title.clone()
-            }
+    fn impact(&mut self, diagnosis: &Diagnosis, answer: &Answer) {
+        let titles = answer.effects.iter().filter(|step| step.adds_to_impact).filter_map(|step| {
+            let title = &diagnosis.findings.get(step.finding?)?.title;
+            Some(match step.basis {
+                Basis::Usual => phrase!("{title} (possible)", "{title}（有可能）", title = title),
+                Basis::Guessed => phrase!("{title} (inferred)", "{title}（推断）", title = title),
+                Basis::Proved => title.clone(),
+            })
         });
-        let mut lines = answer.impact.iter().cloned().chain(titles);
+        let mut lines = answer.short_impact.iter().cloned().chain(titles);
         if let Some(impact) = lines.next() {
             self.paragraph(&phrase!("{label}: {impact}", "{label}：{impact}", label = words::HIT.phrase(), impact = impact));
         }
@@ -95,13 +98,13 @@ impl Composer<'_> {
         if let n @ 1.. = lines.count() {
             self.item(1, &phrase!("… and {n} more", "……还有 {n} 项", n = n));
         }
-        if let Some(risk) = answer.risk {
+        if let Some(risk) = &answer.risk {
             self.paragraph(&phrase!("{label}: {risk}", "{label}：{risk}", label = words::AT_RISK.phrase(), risk = risk));
         }
     }
 
-    fn fix(&mut self, answer: &ShortAnswer<'_>) {
-        let Some(fix) = &answer.fix else { return };
+    fn fix(&mut self, root: &Finding, fix: Option<&Fix>) {
+        let Some(fix) = fix else { return };
         self.label(words::FIX);
         for part in fix.short_lines(self.lang) {
             self.blocks.push(match part {
@@ -113,13 +116,13 @@ impl Composer<'_> {
                 }
             });
         }
-        if shows_diff(answer) {
-            self.diff(answer.root);
+        if shows_diff(fix) {
+            self.diff(root);
         }
     }
 }
 
 /// A command that makes the change shows the old and the new value too.
-fn shows_diff(answer: &ShortAnswer<'_>) -> bool {
-    answer.fix.as_ref().is_some_and(|fix| !fix.has_runnable_change())
+fn shows_diff(fix: &Fix) -> bool {
+    !fix.has_runnable_change()
 }

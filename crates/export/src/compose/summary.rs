@@ -7,6 +7,7 @@ use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_diagnose::families::log_findings::NO_LOG;
 use porthole_diagnose::result::diagnosis::Diagnosis;
+use porthole_diagnose::result::headline::Subject;
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::alike;
@@ -15,13 +16,11 @@ use porthole_model::cluster::Cluster;
 use porthole_session::report::Report;
 use porthole_session::report::excerpt::is_excerpt;
 
-use crate::answer::{self, Subject};
 use crate::compose::background::Answer;
 use crate::compose::compose;
 use crate::composer::Composer;
 use crate::document::Block;
 use crate::line::Quote;
-use crate::proof::unnamed_error;
 use crate::words;
 
 /// Rows of further incidents; the rest are counted.
@@ -42,7 +41,7 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     page.skim_notice();
     page.is_short = true;
     page.clusters(report, |page, cluster, diagnosis| {
-        if let Subject::Incident(first) = answer::Answer::new(diagnosis).subject {
+        if let Subject::Incident(first) = diagnosis.subject() {
             page.incidents(diagnosis, first, &mut omitted);
         } else {
             page.without_incidents(diagnosis, &mut omitted);
@@ -130,7 +129,7 @@ impl Composer<'_> {
         for row in further.iter().take(MAX_ROWS) {
             let Some(incident) = row.incidents.first().and_then(|at| diagnosis.incidents.get(*at)) else { continue };
             let title = row.group.as_ref().map_or(&incident.headline, |group| &group.title);
-            let error = diagnosis.findings.get(incident.root).and_then(unnamed_error).filter(|_| row.group.is_none());
+            let error = incident.answer.unnamed_error.as_ref().filter(|_| row.group.is_none());
             let line =
                 error.map_or_else(|| title.clone(), |error| phrase!("{title}: {error}", "{title}：{error}", title = title, error = error));
             self.pair(0, words::severity(incident.severity).get(self.lang), line.get(self.lang));
@@ -154,8 +153,8 @@ impl Composer<'_> {
     /// The verdict with what it has not checked. Only a note that is the answer is shown in full.
     fn without_incidents(&mut self, diagnosis: &Diagnosis, omitted: &mut Omitted) {
         let (posture, mut notes) = diagnosis.notes();
-        let answer = answer::Answer::new(diagnosis);
-        let is_answer = |at: &usize| diagnosis.findings.get(*at).zip(answer.note()).is_some_and(|(note, own)| std::ptr::eq(note, own));
+        let subject = diagnosis.subject();
+        let is_answer = |at: &usize| matches!(subject, Subject::Note(note) if diagnosis.findings.element_offset(note) == Some(*at));
         notes.order_by_key(|at| !is_answer(at));
         omitted.errors += diagnosis.unexplained.len().saturating_sub(MAX_OTHERS);
         omitted.notes += notes.len().saturating_sub(MAX_OTHERS) + posture.len();
@@ -163,15 +162,16 @@ impl Composer<'_> {
         self.verdict(diagnosis);
         // Only this report quotes them, because it stays in the user's terminal.
         let unjudged: Vec<_> = diagnosis.unjudged.iter().map(|line| self.quotation(line.span, String::new())).collect();
-        if !unjudged.is_empty() && matches!(answer.subject, Subject::Input) {
+        if !unjudged.is_empty() && matches!(subject, Subject::Input) {
             self.blocks.push(Block::Quotes(unjudged));
         }
         self.unexplained(diagnosis, MAX_OTHERS);
         let leading = diagnosis.leading_past_incident();
-        if let Some((note, _)) = leading {
-            self.past_incident(note, false);
+        if let Some((note, answer)) = leading {
+            self.past_incident(note, answer, false);
         }
-        let (whole, named) = notes.split_at(usize::from(answer.headline.verdict != Verdict::Healthy && leading.is_none()).min(notes.len()));
+        let (whole, named) =
+            notes.split_at(usize::from(Verdict::from_diagnosis(diagnosis) != Verdict::Healthy && leading.is_none()).min(notes.len()));
         self.notes(words::NOTES, whole, diagnosis);
         if whole.is_empty() && !named.is_empty() {
             self.heading(words::NOTES);

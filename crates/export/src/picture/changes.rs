@@ -4,7 +4,7 @@ use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_base::text;
-use porthole_diagnose::recovery::State;
+use porthole_diagnose::result::answer::State;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_explain::compare::comparison::{Difference, ObjectChange, Trend};
 use porthole_layout::scene::{Format, Health, Part, Shape};

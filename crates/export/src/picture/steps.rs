@@ -14,7 +14,6 @@ use porthole_session::report::Report;
 use crate::captions::caption_text;
 use crate::mermaid::mermaid;
 use crate::picture::chain::{MAX_TRIED, Step, number, places};
-use crate::short::says_impact;
 
 /// The objects of a finding that are tried as the place of its number.
 const MAX_OBJECTS: usize = 8;
@@ -33,7 +32,7 @@ pub fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     let mut members = vec![vec![incident.root]];
     let mut steps = vec![Step { after: None, about: about(&[incident.root]) }];
     // The caller logs the error, but a full or read-only server is the cause.
-    let call = diagnosis.findings.get(incident.root).and_then(|root| root.evidence.marks.as_ref()?.call.as_ref());
+    let call = diagnosis.findings.get(incident.root).and_then(|root| root.call());
     if let Some((call, objects)) =
         call.filter(|call| call.is_callee_at_fault).zip(steps.first_mut().and_then(|root| root.about.first_mut()))
     {
@@ -61,7 +60,7 @@ pub fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     // The entry is the last in that list, and must get one of the few markers.
     let ends = affected.iter().rev().take(1).chain(affected).take(MAX_TRIED);
     // The column shows this number beside its sentence about the impact, unless the headline says that.
-    let is_news = |impact: &Phrase| diagnosis.findings.get(incident.root).is_some_and(|root| !says_impact(root, impact));
+    let is_news = |impact: &Phrase| diagnosis.findings.get(incident.root).is_some_and(|root| !root.says_impact(impact));
     let has_impact = !affected.is_empty() && incident.hit.first().is_some_and(is_news);
     steps.extend(has_impact.then(|| Step { after: Some(0), about: ends.map(|it| vec![it.clone()]).collect() }));
     steps

@@ -90,7 +90,7 @@ impl<'a> Focus<'a> {
     /// The large words, if this object is the cause. A cause that is absent has a card of its own.
     pub(crate) fn words_for(&self, id: &ObjectRef) -> Option<Phrase> {
         let (root, _) = self.findings.first().filter(|(root, _)| root.subject == *id && root.absent_part().is_none())?;
-        root.brief().cloned()
+        root.root_brief().cloned()
     }
 
     pub(crate) fn shows_only_faults(&self) -> bool {

@@ -153,7 +153,8 @@ fn card((site, product, name, job): &Place, fault: Option<(&Finding, Whereabouts
     card.state = Some(words(phrase!("reports the error", "报告此错误")));
     card.objects.push(finding.subject.clone());
     // A part that cannot reach another is not known to be broken itself, and the words may be about the other.
-    (card.health, card.brief) = if place.target.is_some() { (Health::Look, None) } else { (health_of(finding), finding.brief().cloned()) };
+    (card.health, card.brief) =
+        if place.target.is_some() { (Health::Look, None) } else { (health_of(finding), finding.root_brief().cloned()) };
     card
 }
 

@@ -39,7 +39,7 @@ pub(crate) fn signs(report: &Report, lanes: &[Lane]) -> Vec<Sign> {
         let of = |lane: &&Lane| findings.iter().any(|it| it.objects().any(|id| lane.members.binary_search(id).is_ok()));
         let Some(earliest) = lanes.iter().filter(of).filter_map(|lane| first_sign(report, lane)).min() else { continue };
         let Some(age) = incident_age(&report.cluster, &report.diagnosis, details) else { continue };
-        let of_cause = findings.first().and_then(|root| root.evidence.marks.as_ref()?.first_seen_secs);
+        let of_cause = findings.first().and_then(|root| root.first_seen_secs());
         let at = Stamp(newest_time(&report.cluster).0 - of_cause.unwrap_or(age)).max(earliest);
         let health = if details.severity == Severity::Critical { Health::Broken } else { Health::Look };
         signs.push(Sign { incident, at, headline: details.headline.clone(), health });

@@ -5,7 +5,7 @@ use porthole_base::span::Span;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::{Confidence, Finding, Severity};
 use porthole_diagnose::result::incident::Incident;
-use porthole_diagnose::views::{chain_steps, glance};
+use porthole_diagnose::views::chain_steps;
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 use porthole_session::report::Report;
@@ -41,7 +41,7 @@ impl<'a> Shared<'a> {
         let diagnosis = &report.diagnosis;
         let Some(incident) = diagnosis.incidents.get(index) else {
             let (note, past) = diagnosis.leading_past_incident().filter(|_| diagnosis.incidents.is_empty())?;
-            let quoted = note.evidence.iter().take(past.proofs.len() + 1).map(|line| line.span).collect();
+            let quoted = past.proof.iter().map(|(line, _)| line.span).collect();
             return Some(Self { findings: vec![note], affected: &[], quoted, answer: Answer::of_past(diagnosis)? });
         };
         let findings: Vec<&Finding> = incident.findings().filter_map(|at| diagnosis.findings.get(at)).collect();
@@ -80,7 +80,7 @@ impl<'a> Answer<'a> {
             story: story::of_incident(&report.cluster, diagnosis, incident),
             affected: &incident.affected,
             rank: (incident.severity, incident.confidence),
-            is_proved: glance::is_proved(diagnosis, incident),
+            is_proved: incident.answer.is_proved,
             edits: root.map_or(0, |it| it.edits().len()),
         }
     }
@@ -88,7 +88,8 @@ impl<'a> Answer<'a> {
     /// Its state, its cause, its times and its proof.
     fn of_past(diagnosis: &'a Diagnosis) -> Option<Self> {
         let (note, past) = diagnosis.leading_past_incident()?;
-        let sentences = std::iter::once(&note.title).chain(&past.happened).chain(&past.proofs).chain(&past.missing).collect();
+        let sentences =
+            std::iter::once(&note.title).chain(past.happened()).chain(&past.recovery.proofs).chain(&past.recovery.missing).collect();
         Some(Self { sentences, story: Vec::new(), affected: &[], rank: (note.severity, note.confidence), is_proved: true, edits: 0 })
     }
 

@@ -13,7 +13,7 @@ use porthole_diagnose::rule_with_id;
 pub(super) fn behind_symptom(root: &Finding, log_lines: &[&str]) -> Option<Phrase> {
     let depth = rule_with_id(&root.rule).map(|rule| rule.depth).or_else(|| Some(Depth::from(entry(&root.rule)?.role())))?;
     // kubectl cannot look inside a machine, so a failed node is as far as a drill can go.
-    let is_symptom = depth <= Depth::State || root.essentials().is_some_and(|own| own.names_no_cause);
+    let is_symptom = depth <= Depth::State || root.names_no_cause();
     if !is_symptom || root.subject.kind == Kind::Node {
         return None;
     }

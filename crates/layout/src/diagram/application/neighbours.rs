@@ -89,7 +89,7 @@ fn service(subject: &Subject<'_>, id: &ObjectRef) -> Panel {
     }
     // The Service shares the card of its workload on the other levels.
     let brief = subject.item.card.brief.as_ref().filter(|_| !subject.is_cause);
-    let is_cause = |brief: &&Phrase| subject.report.findings_about(id).any(|root| root.subject == *id && root.brief() == Some(*brief));
+    let is_cause = |brief: &&Phrase| subject.report.findings_about(id).any(|root| root.subject == *id && root.root_brief() == Some(*brief));
     let cause = brief.filter(is_cause);
     let health = if is_miswired(subject, id) {
         (panel.settings, panel.card.health) = (both_ends(subject.item), Health::Broken);

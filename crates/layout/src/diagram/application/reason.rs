@@ -20,7 +20,7 @@ const MAX_SETTINGS: usize = 3;
 /// Does nothing if a broken reference or a failing call already shows the reason.
 pub(in crate::diagram) fn add_reason(report: &Ranked<'_>, inventory: &mut Inventory, focus: &Focus<'_>) {
     let Some((root, _)) = focus.findings.first().filter(|_| focus.incident.is_some()) else { return };
-    let is_call = root.evidence.marks.as_ref().is_some_and(|marks| marks.call.is_some());
+    let is_call = root.call().is_some();
     let has_equals = !focus.alike.is_empty() || !root.peers().is_empty();
     if focus.is_about_node() || has_equals || is_call || inventory.items.iter().any(|item| item.callout.is_some()) {
         return;
@@ -40,7 +40,7 @@ fn settings(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>, item:
     let panels = refusals::panels(&subject).into_iter().chain(containers::panels(&subject));
     let mut failing: Vec<Setting> = panels.flat_map(|panel| panel.settings).filter(|setting| setting.is_failing).collect();
     // How the last run ended matters only while the cause is unknown.
-    if focus.findings.first().and_then(|(root, _)| root.essentials()).is_some_and(|essentials| !essentials.is_bare_symptom) {
+    if focus.findings.first().is_some_and(|(root, _)| root.is_root() && !root.is_bare_symptom()) {
         failing.retain(|setting| setting.label != containers::LAST_RUN.phrase());
     }
     failing.truncate(MAX_SETTINGS);

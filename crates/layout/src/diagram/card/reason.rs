@@ -44,15 +44,13 @@ fn affected() -> Caption {
 
 /// The words of an incident's root, if they say more than a state.
 fn cause_of(finding: &Finding) -> Option<Caption> {
-    let essentials = finding.essentials().filter(|essentials| !essentials.is_bare_symptom)?;
-    essentials.brief.clone().map(words)
+    finding.root_brief().filter(|_| !finding.is_bare_symptom()).cloned().map(words)
 }
 
 fn of_finding(report: &Ranked<'_>, id: &ObjectRef, finding: &Finding) -> Caption {
-    let marks = finding.evidence.marks.as_deref();
     let restarts = report.cluster.pods.get(id).and_then(|pod| pod.restarts.as_ref()).map_or(0, |restarts| restarts.value.count);
     let is_logged = finding.log_line().is_some();
-    if let Some(call) = marks.and_then(|marks| marks.call.as_ref()).filter(|call| call.from == *id) {
+    if let Some(call) = finding.call().filter(|call| call.from == *id) {
         return words(phrase!("calls to {name} fail", "对 {name} 的调用失败", name = call.to.workload().1));
     }
     if restarts > 0 && !is_logged && matches!(finding.subject.kind, Kind::Pod | Kind::Node | Kind::Cluster) {
@@ -65,7 +63,7 @@ fn of_finding(report: &Ranked<'_>, id: &ObjectRef, finding: &Finding) -> Caption
     if finding.subject != *id {
         return affected();
     }
-    match finding.brief().or(marks.and_then(|marks| marks.effect_brief.as_ref())) {
+    match finding.brief() {
         Some(brief) => words(brief.clone()),
         None if is_logged && id.kind == Kind::Pod => words(phrase!("ready, logs errors", "已就绪，日志报错")),
         None => words(finding.title.clone()),

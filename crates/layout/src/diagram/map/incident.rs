@@ -113,10 +113,10 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
         item.callout = callout(&report.cluster, focus, item.holders());
     }
     // Red is for causes. A workload that only suffers from this one is amber, even if none of its pods is ready.
-    let call = root.evidence.marks.as_ref().and_then(|marks| marks.call.as_ref());
+    let call = root.call();
     let callee = call.filter(|call| call.is_callee_at_fault).and_then(|call| all.find(report, &call.to));
     for (at, item) in all.items.iter_mut().enumerate().filter(|(_, item)| item.card.rank.is_some() && item.card.health == Health::Broken) {
-        let has_cause = item.card.alarms(report).any(|(id, finding)| finding.essentials().is_some() && finding.subject == *id);
+        let has_cause = item.card.alarms(report).any(|(id, finding)| finding.is_root() && finding.subject == *id);
         if item.card.symbol.is_workload() && item.card.brief.is_none() && !has_cause && ![cause, callee].contains(&Some(at)) {
             item.card.health = Health::Look;
         }
@@ -134,7 +134,7 @@ fn mark_root(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>, root: 
         let breaks_nothing = is_mild && (is_ready || is_victim || !is_live(&report.cluster) || is_manifest(&report.cluster, &item.card));
         item.card.health = item.card.health.max(if breaks_nothing { Health::Look } else { Health::Broken });
         item.card.rank = item.card.rank.or(Some(focus.objects.len()));
-        item.card.brief = root.brief().cloned();
+        item.card.brief = root.root_brief().cloned();
     }
 }
 
@@ -196,7 +196,7 @@ fn colour_arrows(all: &mut Inventory, focus: &Focus<'_>, is_affected: &[bool], c
 /// Says on an arrow why its call fails. The call nearest to the cause is red.
 fn label_calls(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
     for (finding, _) in &focus.findings {
-        let Some(call) = finding.evidence.marks.as_ref().and_then(|marks| marks.call.as_ref()) else { continue };
+        let Some(call) = finding.call() else { continue };
         let Some((from, to)) = all.find(report, &call.from).zip(all.find(report, &call.to)) else { continue };
         let is_at_cause = [from, to].iter().any(|at| all.items.get(*at).is_some_and(|item| item.card.rank == Some(0)));
         let has_label = all.arrows.iter().any(|arrow| arrow.health == Health::Broken && arrow.label.is_some());
@@ -209,7 +209,7 @@ fn label_calls(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
             (arrow.health, arrow.label) = (Health::Broken, Some(words(call.label.clone())));
         }
         // The caller logs the error, but the words of the cause belong on the server that it is about.
-        if let Some(caller) = all.items.get_mut(from).filter(|_| call.is_callee_at_fault && finding.brief().is_some()) {
+        if let Some(caller) = all.items.get_mut(from).filter(|_| call.is_callee_at_fault && finding.root_brief().is_some()) {
             caller.card.brief = None;
         }
         let Some(callee) = all.items.get_mut(to) else { continue };
@@ -217,7 +217,7 @@ fn label_calls(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
         if call.is_callee_at_fault {
             callee.card.health = callee.card.health.max(if is_at_cause { Health::Broken } else { Health::Look });
             callee.card.list(&call.to);
-            match finding.brief() {
+            match finding.root_brief() {
                 Some(brief) => callee.card.brief = Some(brief.clone()),
                 None if callee.card.brief.is_none() => callee.card.state = Some(words(call.label.clone())),
                 None => {}

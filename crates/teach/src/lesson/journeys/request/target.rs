@@ -186,7 +186,7 @@ impl<'a> Network<'a> {
     fn call_fault(&self, target: &Target<'a>, caller: &ObjectRef, to: Actor) -> Option<Fault<'a>> {
         let wanted = &target.reference?.wanted;
         let blocks = |fault: &Fault<'_>| {
-            let call = fault.finding.evidence.marks.as_ref().and_then(|marks| marks.call.as_ref());
+            let call = fault.finding.call();
             let is_unreachable = call.is_some_and(|call| call.to == *wanted) && fault.finding.has_tag(Tag::Unreachable);
             if !is_unreachable && !target.is_meant_by(fault) {
                 return false;

@@ -1,4 +1,5 @@
-//! Chooses the one next step, for the page, the terminal, the summary, MCP and JSON.
+//! Chooses the one next step among the commands of an answer, for the page, the terminal, the summary, MCP and JSON. It is no part of the
+//! answer, because it also depends on the commands that were run and on the namespace that is selected in the page.
 //!
 //! | The text shows | The next step |
 //! |---|---|
@@ -9,16 +10,17 @@
 //! | All of these, and no cause | None |
 
 use porthole_base::kind::Kind;
+use porthole_diagnose::result::answer::{FixUrgency, Leads, State};
 use porthole_diagnose::result::diagnosis::{Diagnosis, Limit};
 use porthole_diagnose::result::finding::{Confidence, Finding, Step};
+use porthole_diagnose::result::fix::Fix;
+use porthole_diagnose::result::headline::Subject;
 use porthole_diagnose::result::incident::Incident;
-use porthole_diagnose::result::marks::Leads;
 use porthole_diagnose::result::verdict::Verdict;
 use porthole_diagnose::views::glance;
 use porthole_diagnose::views::search::{Search, only_finds_name};
-use porthole_session::report::outputs::Outputs;
 
-use crate::answer::{Answer, Subject};
+use crate::report::outputs::Outputs;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NextStep<'a> {
@@ -44,6 +46,21 @@ impl<'a> NextStep<'a> {
             Self::Check(steps) => steps.first(),
             Self::Repeat | Self::Exhausted | Self::None => None,
         }
+    }
+
+    /// The fix that the short answer shows beside this step.
+    pub fn fix_of<'i>(&self, incident: &'i Incident) -> Option<&'i Fix> {
+        let is_shown = match incident.answer.urgency {
+            FixUrgency::Never => false,
+            FixUrgency::AfterReason => !matches!(self, Self::Run(step) if step.safe && incident.settle.contains(step)),
+            FixUrgency::Now => true,
+        };
+        is_shown.then_some(&incident.answer.fix)
+    }
+
+    /// A check comes before the change that it may rule out.
+    pub fn precedes_fix_of(&self, incident: &Incident) -> bool {
+        incident.answer.fix.has_change() && matches!(self, Self::Run(step) if step.safe)
     }
 
     const fn check(steps: &'a [Step]) -> Self {
@@ -72,17 +89,18 @@ impl<'a, 'o> Case<'a, 'o> {
         let Some((incident, root)) = incident.and_then(|incident| Some((incident, self.diagnosis.findings.get(incident.root)?))) else {
             return self.without_incident();
         };
-        let check = NextStep::check(root.check());
-        if root.essentials().is_some_and(|own| own.awaits_check) || self.is_confirmed(incident) {
+        let answer = &incident.answer;
+        let check = NextStep::check(&answer.check.open);
+        if answer.state == State::AwaitsCheck || self.is_confirmed(incident) {
             return check;
         }
         if self.search.begins_with(root) && !self.search.choices.is_empty() {
             return self.find_application();
         }
-        let is_proved = is_proved(self.diagnosis, incident, root);
-        let is_bare = is_bare_symptom(self.diagnosis, incident, root);
+        let is_proved = answer.is_settled();
+        let is_bare = !is_proved && root.is_bare_symptom();
         // A general command may need values from an output. One that was written for this input needs none unless the cause is in doubt.
-        let fix = root.typed_fix();
+        let fix = &answer.fix;
         let is_open = match (fix.has_change(), fix.has_exact_change()) {
             (false, _) => !is_proved,
             (true, false) => true,
@@ -96,7 +114,7 @@ impl<'a, 'o> Case<'a, 'o> {
         if let Some(step) = steps.first().filter(|step| !step.safe || (is_open && incident.settle.contains(step))) {
             return NextStep::Run(self.first_open(self.search.in_place_of(step).into_iter()).unwrap_or(step));
         }
-        let leads = root.essentials().filter(|_| is_open || !fix.has_change()).map_or(Leads::None, |own| own.leads);
+        let leads = if is_open || !fix.has_change() { answer.leads } else { Leads::None };
         let namespace = root.subject.home().unwrap_or_default();
         let is_namespaced = root.subject.kind.namespaced() != Some(false) && !root.subject.is_stand_in();
         let wider =
@@ -108,9 +126,9 @@ impl<'a, 'o> Case<'a, 'o> {
             _ if root.reported().is_some() => self.find_application(),
             // A manifest has no state to check, but the API server can test it.
             (_, Some(step)) if check == NextStep::None && step.line().is_dry_run() => NextStep::Check(std::slice::from_ref(step)),
-            _ if check == NextStep::None && root.essentials().is_some_and(|own| own.needs_own_command) => NextStep::Repeat,
+            _ if check == NextStep::None && answer.check.needs_own_command => NextStep::Repeat,
             // Without a cause, there is no repair to check.
-            _ if root.essentials().is_some_and(|own| own.names_no_cause) => NextStep::None,
+            _ if root.names_no_cause() => NextStep::None,
             _ => check,
         }
     }
@@ -129,9 +147,9 @@ impl<'a, 'o> Case<'a, 'o> {
 
     fn next_output(&self) -> NextStep<'a> {
         let diagnosis = self.diagnosis;
-        let Answer { headline, subject } = Answer::new(diagnosis);
-        let note = match subject {
-            Subject::Past(note, _) => return NextStep::check(&note.next),
+        let headline = diagnosis.headline();
+        let note = match diagnosis.subject() {
+            Subject::Past(_, answer) => return NextStep::check(&answer.check.open),
             Subject::Incident(_) => return self.find_application(),
             _ if headline.verdict == Verdict::Healthy => return self.find_application(),
             Subject::Note(note) => Some(note),
@@ -212,12 +230,4 @@ fn names_object(step: &Step) -> bool {
 /// The current usage of a pod does not show why it has failed.
 fn only_measures(root: &Finding, step: &Step) -> bool {
     root.subject.kind == Kind::Pod && step.line().verb == "top"
-}
-
-fn is_proved(diagnosis: &Diagnosis, incident: &Incident, root: &Finding) -> bool {
-    glance::is_proved(diagnosis, incident) && root.typed_fix().open_causes() < 2
-}
-
-pub(super) fn is_bare_symptom(diagnosis: &Diagnosis, incident: &Incident, root: &Finding) -> bool {
-    !is_proved(diagnosis, incident, root) && root.essentials().is_some_and(|own| own.is_bare_symptom)
 }

@@ -1,40 +1,30 @@
-//! Chooses the parts of an incident's root that belong in the short answer. General explanations are left to the full one.
-
-use std::collections::BTreeSet;
-use std::ops::Range;
+//! The reason and the proof in the answer for an incident. General explanations are left to the full report.
 
 use porthole_base::span::Span;
-use porthole_catalogue::fixed_words;
-use porthole_model::identity::WorkloadId;
 use porthole_model::query::pods::{pod_line, pod_reason};
 
-use crate::families::container_start::start_error;
 use crate::families::image_pull::named_registry;
 use crate::families::last_run::merely_finishes;
 use crate::prelude::*;
 use crate::read::Message;
-use crate::render::brief::brief;
 use crate::render::owners::Owners;
-use crate::render::quote::shorten_quote;
-use crate::result::finding::Finding;
-use crate::result::marks::{Essentials, Gist, Leads, StartStep, Trouble};
-use crate::texts::render_essentials as texts;
+use crate::render::quote::{MAX_PROOF_BYTES, shorten_proof, shorten_quote};
+use crate::result::answer::{Answer, Gist, Leads};
+use crate::result::finding::{Finding, Specificity};
+use crate::result::incident::Trouble;
+use crate::texts::render_answer as texts;
 use crate::views::chain_steps::is_same_line;
 use crate::wording::short_why::short_why;
 
-/// Three rows of a terminal. A shorter quote is often cut into fragments.
-pub const MAX_PROOF_BYTES: usize = 190;
-const MAX_LONG_PROOF_BYTES: usize = 300;
 /// Equal lines are dropped later, so there are more than the answer shows.
 const MAX_PROOFS: usize = 4;
 /// A finding can quote thousands of messages.
 const MAX_MESSAGES: usize = 8;
-/// A picture numbers only a few cards of one step.
-const MAX_PEERS: usize = 24;
 /// A value that begins with this many characters of a message is a quote of it.
 const MIN_QUOTE_CHARS: usize = 24;
 
-pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidate, finding: &Finding) -> Essentials {
+/// The parts of the answer that the root alone decides, and how much they say about the cause.
+pub(super) fn of_root(input: &Input<'_>, owners: &Owners<'_>, root: &Candidate, finding: &Finding) -> (Answer, Specificity) {
     let quoted = |value: &str| place_of(root, quoted_message(input, root, value)?);
     // A sentence that quotes a message is replaced by the line itself, unless that is cut before the end of the quote.
     let is_in_proof = |value: &str| quoted_message(input, root, value).is_some_and(|message| shows_value(&proof_of(message), value));
@@ -60,66 +50,34 @@ pub(super) fn essentials(input: &Input<'_>, owners: &Owners<'_>, root: &Candidat
     let quotes_reason = root.title.has_value(&|_, value| quoted(value).is_some() || is_message(value));
     let offers_reason = quotes_reason || root.has_guess_in_title();
     let places = lead.into_iter().chain((0..lines.len()).filter(is_needed));
-    Essentials {
-        facts: short_why(root, &finding.title.en, &is_in_proof)
-            .into_iter()
-            .reduce(|all, next| all.then(&next))
-            .unwrap_or_default()
-            .phrase(),
-        proofs: places.take(MAX_PROOFS).filter_map(|at| Some((at, gist(lines.get(at)?.span)))).collect(),
-        is_bare_symptom,
-        is_general: root.depth == Depth::GenericCause,
-        names_no_cause: is_bare_symptom && !offers_reason && !finding.evidence.is_conclusive(),
-        has_reason_in_title: quotes_reason || root.title.has_reason() || root.reading.is_some(),
-        is_observed: root.confidence == Confidence::Certain,
-        has_warning: root.has_tag(Tag::Warns),
-        leads: leads(input, root, finding.evidence.is_conclusive()),
-        trouble: trouble(input, root),
-        brief: brief(root),
-        failed_step: failed_step(input, root),
-        peers: peers(input, root),
-        ..Essentials::default()
-    }
-}
-
-fn failed_step(input: &Input<'_>, root: &Candidate) -> Option<StartStep> {
-    let pod = input.pods.get(&root.subject)?;
-    let is_quoted = |line: Span| root.evidence.iter().any(|own| is_same_line(own.span, line));
-    match root.phases(input) {
-        [Phase::Schedule] => Some(StartStep::Schedule),
-        [Phase::Mount] => Some(StartStep::Mount),
-        [Phase::Sandbox] => Some(StartStep::Sandbox),
-        [Phase::Pull] => Some(StartStep::Pull),
-        [Phase::Configure] => Some(StartStep::Configure),
-        [Phase::Run] if start_error(input, pod).is_some_and(|error| is_quoted(error.span)) => Some(StartStep::Start),
+    let proof: Vec<_> =
+        places.take(MAX_PROOFS).filter_map(|at| finding.evidence.iter().nth(at)).map(|line| (line.clone(), gist(line.span))).collect();
+    let specificity = match (is_bare_symptom, root.depth) {
+        (true, _) if offers_reason || root.is_conclusive() => Specificity::SymptomWithHint,
+        (true, _) => Specificity::Symptom,
+        (false, Depth::GenericCause) => Specificity::General,
+        (false, _) => Specificity::Specific,
+    };
+    let is_of_named_pod = input.pods.contains_key(&root.subject) && !root.subject.is_stand_in();
+    let is_title_only_state = is_of_named_pod && !quotes_reason && !root.title.has_reason() && root.reading.is_none();
+    let unnamed_error = match proof.first() {
+        Some((_, Gist::Message(message))) if is_title_only_state && !is_bare_symptom => Some(shorten_quote(message, MAX_PROOF_BYTES / 2)),
         _ => None,
-    }
+    };
+    let reason = short_why(root, &finding.title.en, &is_in_proof).into_iter().reduce(|all, next| all.then(&next));
+    let answer =
+        Answer { reason: reason.unwrap_or_default().phrase(), proof, unnamed_error, leads: leads(input, root), ..Answer::default() };
+    (answer, specificity)
 }
 
-/// A finding also lists the pods that its subject harms. A peer has the subject's state, and that state is all that the finding is about.
-fn peers(input: &Input<'_>, root: &Candidate) -> Vec<ObjectRef> {
-    let phase = |id: &ObjectRef| Some(&input.others.get(id)?.at("status.phase")?.value);
-    if let Some(own) = phase(&root.subject) {
-        return root.also.iter().filter(|id| id.kind == root.subject.kind && phase(id) == Some(own)).take(MAX_PEERS).cloned().collect();
-    }
-    let Some(subject) = input.pods.get(&root.subject).filter(|_| root.call.is_none()) else { return Vec::new() };
-    if root.depth == Depth::Cause && subject.state().has_run() {
-        return Vec::new();
-    }
-    let mut workloads = BTreeSet::from([WorkloadId::of(&subject.id)]);
-    let mut peers = Vec::new();
-    for pod in root.also.iter().filter_map(|id| input.pods.get(id)) {
-        if pod_reason(pod) == pod_reason(subject) && pod.is_well() == subject.is_well() && workloads.insert(WorkloadId::of(&pod.id)) {
-            peers.push(pod.id.clone());
-        }
-        if peers.len() == MAX_PEERS {
-            break;
-        }
-    }
-    peers
+/// The answer for a root that is only a note, although it has harmful effects.
+pub(super) fn of_note(note: &Finding) -> Answer {
+    let proof = note.evidence.iter().take(1).map(|line| (line.clone(), Gist::Unknown)).collect();
+    Answer { reason: note.why.clone(), proof, ..Answer::default() }
 }
 
-fn leads(input: &Input<'_>, root: &Candidate, is_conclusive: bool) -> Leads {
+fn leads(input: &Input<'_>, root: &Candidate) -> Leads {
+    let is_conclusive = root.is_conclusive();
     let has_run = root.phases(input).is_empty() || root.phases(input).iter().any(|phase| matches!(phase, Phase::Run | Phase::Ready));
     let is_open = root.depth < Depth::Cause || root.is_vague() || root.is_symptom() || root.confidence == Confidence::Possible;
     // The workloads show where the address of a call is set, and why a Service has no pods.
@@ -141,16 +99,6 @@ fn leads(input: &Input<'_>, root: &Candidate, is_conclusive: bool) -> Leads {
 
 fn proof_of(message: &Message<'_>) -> String {
     shorten_proof(&message.statement.text.replace('\n', " "))
-}
-
-/// A line as short as it can be without losing words that the catalogue has read.
-pub fn shorten_proof(line: &str) -> String {
-    let short = shorten_quote(line, MAX_PROOF_BYTES);
-    let is_kept = |words: Range<usize>| line.get(words).is_none_or(|words| short.contains(words.trim()));
-    if !short.contains('…') || fixed_words(line).into_iter().all(|(_, words)| is_kept(words)) {
-        return short;
-    }
-    shorten_quote(line, MAX_LONG_PROOF_BYTES)
 }
 
 /// A long value is itself cut, so it would say no more than the proof.
@@ -198,7 +146,7 @@ fn quoted_message<'m, 'a>(input: &'m Input<'a>, root: &'m Candidate, value: &str
     root.quotes(input).take(MAX_MESSAGES).find(|message| message.statement.text.contains(value.split_at(end).0))
 }
 
-fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
+pub(super) fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
     let pod = input.pods.get(&root.subject).filter(|pod| !pod.id.is_stand_in())?;
     let phases = root.phases(input);
     let has_restarted = pod.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 1);
