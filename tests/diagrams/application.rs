@@ -2,7 +2,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_explain::panel::explain;
-use porthole_export::captions::caption_text;
+use porthole_export::captions::{caption_text, title_text};
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::{Caption, Part, Scene};
 use porthole_model::part::PartId;
@@ -13,8 +13,8 @@ use crate::support::read;
 /// One line for each part, as `Broken: name; detail`, and for each arrow, as `Broken: from > to; label`.
 pub(super) fn words(scene: &Scene) -> String {
     let text = |caption: &Caption| caption_text(caption, Lang::En);
-    let of_part = |part: &Part| format!("{:?}: {}\n", part.health, part.captions.iter().map(text).collect::<Vec<_>>().join("; "));
-    let name = |id: &PartId| scene.parts.iter().find(|part| part.id == *id).unwrap().captions.first().map_or_default(text);
+    let of_part = |part: &Part| format!("{:?}: {}\n", part.health, part.captions().iter().map(text).collect::<Vec<_>>().join("; "));
+    let name = |id: &PartId| title_text(scene.parts.iter().find(|part| part.id == *id).unwrap(), Lang::En);
     let arrows = scene.edges.iter().map(|edge| {
         format!("{:?}: {} > {}; {}\n", edge.health, name(&edge.from), name(&edge.to), edge.label.as_ref().map_or_default(text))
     });
@@ -65,7 +65,7 @@ fn each_path_of_a_route_is_beside_its_own_target() {
         text += &format!("      - {{path: /{name}, pathType: Prefix, backend: {{service: {{name: {name}, port: {{number: 80}}}}}}}}\n");
     }
     let scene = draw(&read(text.as_bytes()), &DiagramRequest { width: 1005, height: 656, incident: Some(0), ..DiagramRequest::default() });
-    let rect_of = |title: &str| scene.parts.iter().find(|part| caption_text(&part.captions[0], Lang::En) == title).expect(title).rect;
+    let rect_of = |title: &str| scene.parts.iter().find(|part| title_text(part, Lang::En) == title).expect(title).rect;
     for name in names {
         let (label, card) = (rect_of(&format!("/{name}")), rect_of(name));
         assert!((card.y..card.bottom()).contains(&label.center().y), "{name}: {label:?} beside {card:?}");

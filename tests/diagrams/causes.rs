@@ -1,9 +1,9 @@
 //! The large words on the card of a cause repeat its title, and equal faults are drawn alike.
 
 use porthole_base::i18n::Lang;
-use porthole_export::captions::caption_text;
+use porthole_export::captions::title_text;
 use porthole_layout::diagram::{DiagramRequest, draw};
-use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Health, Part, Scene};
 use porthole_session::report::Report;
 
 use super::application::words;
@@ -22,12 +22,11 @@ fn picture(report: &Report) -> Scene {
 }
 
 fn large_words(scene: &Scene, lang: Lang) -> Vec<String> {
-    let captions = scene.parts.iter().flat_map(|part| &part.captions);
-    captions.filter(|caption| matches!(caption, Caption::Reason(_))).map(|caption| caption_text(caption, lang)).collect()
+    scene.parts.iter().filter_map(Part::reason).map(|words| words.get(lang).to_owned()).collect()
 }
 
 fn card<'a>(scene: &'a Scene, name: &str) -> &'a Part {
-    let is_named = |part: &&Part| part.captions.first().is_some_and(|title| caption_text(title, Lang::En) == name);
+    let is_named = |part: &&Part| title_text(part, Lang::En) == name;
     scene.parts.iter().find(is_named).unwrap_or_else(|| panic!("no {name} in\n{}", words(scene)))
 }
 
@@ -87,7 +86,7 @@ tides-6c9d7f5b84-m4w8z    1/1     Running            0             2d
     ));
     for name in ["berths", "cranes"] {
         let part = card(&scene, name);
-        assert!(part.health == Health::Broken && matches!(part.shape, Shape::App(_)), "{name}");
+        assert!(part.health == Health::Broken && part.is_card(), "{name}");
     }
 }
 

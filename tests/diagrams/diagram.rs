@@ -5,7 +5,7 @@ use std::path::Path;
 use porthole_base::i18n::Lang;
 use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::{DiagramRequest, draw};
-use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Drawn, Health, Part, Scene};
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 
@@ -57,7 +57,7 @@ fn faults(name: &str, report: &Report) -> Vec<String> {
         }
         let is_generic = scene.parts.iter().any(|it| name_of_product(it) == Some("external"));
         let shows = |it: &Part| {
-            !matches!((&it.id, it.shape), (PartId::Group { .. }, Shape::Chip))
+            !matches!((&it.id, &it.content), (PartId::Group { .. }, Content::Chip(_)))
                 && root.is_some_and(|root| root.objects().any(|id| it.objects.contains(id)))
         };
         let has_object = root.is_some_and(|it| it.subject != porthole_model::object_ref::ObjectRef::cluster());
@@ -112,7 +112,7 @@ fn a_single_error_is_placed_in_a_generic_picture() {
         image \"example.com/web:9\": not found\n";
     let scene = on_a_laptop(&read(text));
     assert_eq!(lines(&scene, Health::Broken), ["runtime > registry"]);
-    assert!(matches!(&scene.parts[0].captions[0], Caption::Words(it) if it.en.starts_with("Generic diagram")));
+    assert!(matches!(scene.parts[0].title(), Some(Caption::Words(it)) if it.en.starts_with("Generic diagram")));
 }
 
 #[test]
@@ -125,10 +125,10 @@ fn moved_pods_are_named_inside_the_node_that_could_take_them() {
     let scene = draw(&report, &wanted);
     assert_eq!(check_diagram(&scene), [""; 0]);
     let node = scene.parts.iter().position(|it| it.id == PartId::Node("worker-3".to_owned())).unwrap();
-    let chips: Vec<&Part> = scene.parts.iter().filter(|it| it.parent == Some(node) && it.shape == Shape::Chip && !it.focusable).collect();
+    let chips: Vec<&Part> = scene.parts.iter().filter(|it| it.parent == Some(node) && it.is_chip() && !it.focusable).collect();
     let (more, named) = chips.split_last().unwrap();
-    assert_eq!(named[0].captions[0], Caption::Name("app0".to_owned()));
-    assert!(matches!(&more.captions[0], Caption::Words(it) if it.en == format!("+{} more", 9 - named.len())));
+    assert_eq!(named[0].title(), Some(Caption::Name("app0".to_owned())));
+    assert!(matches!(more.title(), Some(Caption::Words(it)) if it.en == format!("+{} more", 9 - named.len())));
     assert!(chips.iter().all(|it| it.health == Health::Unknown), "a predicted pod has no state");
 }
 
@@ -169,7 +169,7 @@ fn part<'a>(scene: &'a Scene, wanted: &str) -> &'a Part {
 /// The English captions of a part that are words or names.
 fn texts(part: &Part) -> Vec<&str> {
     let mut all = Vec::new();
-    for caption in &part.captions {
+    for caption in part.texts().into_iter().flat_map(|texts| std::iter::once(&texts.name).chain(&texts.details)) {
         match caption {
             Caption::Words(it) => all.push(it.en.as_str()),
             Caption::Name(it) | Caption::Verbatim(it) => all.push(it.as_str()),
@@ -252,7 +252,7 @@ fn a_cluster_service_counts_its_unreachable_pods() {
     let scene = draw(&pasted("04-node-notready", &["pods_A_wide.txt", "nodes_wide.txt"], ""), &request(VIEWPORTS[1]));
     let proxy = scene.parts.iter().find(|it| it.id == PartId::Product("kube-proxy".to_owned())).expect("its chip");
     assert_eq!(proxy.health, Health::Look);
-    assert!(proxy.captions.iter().any(|it| says(it, "5 of 6 ready, 1 unreachable")));
+    assert!(proxy.captions().iter().any(|it| says(it, "5 of 6 ready, 1 unreachable")));
 }
 
 #[test]

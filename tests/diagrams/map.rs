@@ -3,12 +3,12 @@
 use porthole::Lang;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_explain::panel::explain;
-use porthole_export::captions::caption_text;
+use porthole_export::captions::{caption_text, title_text};
 use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::geometry::Point;
 use porthole_layout::scene::face::Symbol;
-use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Drawn, Health, Part, Scene};
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 use porthole_teach::examples::PREVIEW;
@@ -75,11 +75,11 @@ fn laptop() -> DiagramRequest {
 }
 
 fn title(part: &Part) -> String {
-    caption_text(&part.captions[0], Lang::En)
+    title_text(part, Lang::En)
 }
 
 fn cards(scene: &Scene) -> Vec<&Part> {
-    scene.parts.iter().filter(|it| matches!(it.shape, Shape::App(_))).collect()
+    scene.parts.iter().filter(|it| it.is_card()).collect()
 }
 
 fn card<'a>(scene: &'a Scene, name: &str) -> &'a Part {
@@ -87,7 +87,7 @@ fn card<'a>(scene: &'a Scene, name: &str) -> &'a Part {
 }
 
 fn symbol(part: &Part) -> Option<Symbol> {
-    if let Shape::App(face) = part.shape { Some(face.symbol) } else { None }
+    part.face().map(|face| face.symbol)
 }
 
 /// The arrows with a health, as `from > to`.
@@ -119,9 +119,9 @@ fn a_shop_is_whole_on_a_laptop_with_few_crossings() {
     let looks = ["basket", "front", "stock"].map(|it| card(&scene, it).health);
     assert_eq!(looks, [Health::Broken, Health::Look, Health::Unknown]);
     assert_eq!(["redis", "shop.example.com"].map(|it| symbol(card(&scene, it))), [Some(Symbol::Database), Some(Symbol::Entry)]);
-    let callout = scene.parts.iter().find(|it| it.shape == Shape::Callout).unwrap();
+    let callout = scene.parts.iter().find(|it| matches!(it.content, Content::Callout(_))).unwrap();
     assert_eq!(
-        callout.captions.iter().map(|it| caption_text(it, Lang::En)).collect::<Vec<_>>(),
+        callout.captions().iter().map(|it| caption_text(it, Lang::En)).collect::<Vec<_>>(),
         ["Selector", "app=basket-svc", "Labels", "app=basket"]
     );
 }
@@ -216,7 +216,7 @@ NAMESPACE   NAME                 READY   STATUS    RESTARTS   AGE   IP         N
     assert_eq!(cards(&opened).into_iter().map(title).collect::<Vec<_>>(), ["app1", "app4", "app7"]);
     let all_applications = PartId::Group { by: "applications".to_owned(), name: String::new() };
     let scene = draw(&report, &DiagramRequest { parts: vec![all_applications], ..laptop() });
-    assert_eq!(caption_text(&card(&scene, "9 workloads").captions[2], Lang::En), "in 3 namespaces");
+    assert_eq!(caption_text(&card(&scene, "9 workloads").details()[1], Lang::En), "in 3 namespaces");
 }
 
 #[test]
@@ -259,7 +259,7 @@ fn a_healthy_cluster_opens_on_its_applications_and_a_namespace_fills_the_diagram
     let scene = draw(&report, &laptop());
     assert_eq!(["cart-api", "Grafana"].map(|it| card(&scene, it).health), [Health::Ok; 2]);
     let system = draw(&report, &DiagramRequest { namespace: Some("kube-system".to_owned()), ..laptop() });
-    assert_eq!(system.parts.iter().filter(|it| it.shape == Shape::Band).count(), 1);
+    assert_eq!(system.parts.iter().filter(|it| it.is_band()).count(), 1);
     assert_eq!(card(&system, "coredns").cells.as_ref().map(|it| it.of.len()), Some(2));
 }
 

@@ -12,7 +12,7 @@ use porthole_export::picture::fates::Fates;
 use porthole_export::picture::simulated::simulated;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::face::{Format, Symbol};
-use porthole_layout::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Drawn, Edge, Fold, Health, Part, Scene};
 use porthole_model::calls::references;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -50,11 +50,11 @@ fn part<'a>(scene: &'a Scene, id: &PartId) -> &'a Part {
 }
 
 fn is_card(part: &Part) -> bool {
-    matches!(part.shape, Shape::App(face) if matches!(face.format, Format::Card | Format::Row))
+    part.face().is_some_and(|face| matches!(face.format, Format::Card | Format::Row))
 }
 
 fn has_symbol(part: &Part, symbol: Symbol) -> bool {
-    matches!(part.shape, Shape::App(face) if face.symbol == symbol)
+    part.face().is_some_and(|face| face.symbol == symbol)
 }
 
 fn findings(report: &Report, incident: usize) -> Vec<&Finding> {
@@ -119,7 +119,7 @@ fn wrong_colours(report: &Report, scene: &Scene, incident: usize) -> Vec<String>
     let alarms = of_incidents.filter(|it| it.severity > Severity::Info).map(|it| &it.subject);
     let failing: BTreeSet<&ObjectRef> = alarms.chain(affected).filter(|it| it.kind != Kind::Node).collect();
     let mut found = Vec::new();
-    for it in scene.parts.iter().filter(|it| matches!(it.shape, Shape::App(_) | Shape::Chip)) {
+    for it in scene.parts.iter().filter(|it| matches!(it.content, Content::Card(..) | Content::Chip(_))) {
         if it.health == Health::Ok && it.objects.iter().any(|id| failing.contains(id)) {
             found.push(format!("{:?} is green, but fails", it.id));
         }
@@ -127,7 +127,7 @@ fn wrong_colours(report: &Report, scene: &Scene, incident: usize) -> Vec<String>
             found.push(format!("{:?} is grey, but fails", it.id));
         }
         if it.health >= Health::Look && !it.objects.is_empty() && !says_why(it) {
-            found.push(format!("{:?} does not say why it is coloured: {:?}", it.id, it.captions));
+            found.push(format!("{:?} does not say why it is coloured: {:?}", it.id, it.captions()));
         }
         let has_state = |id: &ObjectRef| {
             cluster.pods.get(id).is_some_and(|pod| pod.is_well().is_some())
@@ -150,8 +150,8 @@ fn wrong_colours(report: &Report, scene: &Scene, incident: usize) -> Vec<String>
 fn says_why(part: &Part) -> bool {
     let is_kind =
         |text: &str| part.objects.iter().any(|id| [id.kind.name(), "PVC", "PV", "HPA", "PDB"].contains(&text.split(' ').next().unwrap()));
-    part.captions.iter().any(|caption| matches!(caption, Caption::Reason(_)))
-        || match part.captions.get(1) {
+    part.reason().is_some()
+        || match part.details().first() {
             Some(Caption::ReadyOf(ready, all) | Caption::PodsReady(ready, all) | Caption::Completed(ready, all)) => ready < all,
             Some(Caption::Verbatim(text)) => !is_kind(text) && !["Running", "Ready"].contains(&text.as_str()),
             Some(Caption::Words(words)) => !["not shown", "container", "init container"].contains(&words.en.as_str()),
@@ -163,7 +163,7 @@ fn says_why(part: &Part) -> bool {
 /// No pod has two cards. On the other levels, a node's agent also counts for its product, and a pod for its owner.
 fn drawn_twice(scene: &Scene) -> Vec<String> {
     let has_band = |wanted: &[&str]| {
-        scene.parts.iter().any(|it| matches!(&it.id, PartId::Group { by, .. } if it.shape == Shape::Band && wanted.contains(&by.as_str())))
+        scene.parts.iter().any(|it| matches!(&it.id, PartId::Group { by, .. } if it.is_band() && wanted.contains(&by.as_str())))
     };
     let mut seen = BTreeSet::new();
     let pods = scene.parts.iter().filter(|it| is_card(it) && has_band(&["namespace", "namespaces", "product"])).flat_map(|it| &it.objects);
@@ -174,8 +174,7 @@ fn drawn_twice(scene: &Scene) -> Vec<String> {
 fn missing_arrows(report: &Report, scene: &Scene) -> Vec<String> {
     let is_in_map = |it: &&Part| {
         let frame = it.parent.map(|at| &scene.parts[at].id);
-        matches!(it.shape, Shape::App(face) if face.format == Format::Card)
-            && matches!(frame, Some(PartId::Group { by, .. }) if by == "namespace")
+        it.face().is_some_and(|face| face.format == Format::Card) && matches!(frame, Some(PartId::Group { by, .. }) if by == "namespace")
     };
     let card_of = |id: &ObjectRef| scene.parts.iter().filter(is_in_map).find(|it| it.objects.contains(id));
     let mut found = Vec::new();
@@ -198,7 +197,7 @@ fn worst_within(scene: &Scene, id: &PartId) -> Health {
 fn undrawn_steps(report: &Report, scene: &Scene, incident: usize) -> Vec<String> {
     let all = findings(report, incident);
     let Some(root) = all.first().filter(|it| it.subject.kind != Kind::Cluster) else { return Vec::new() };
-    let is_unfolded = |it: &&Part| matches!(it.shape, Shape::App(_)) || !matches!(it.id, PartId::Group { .. });
+    let is_unfolded = |it: &&Part| it.is_card() || !matches!(it.id, PartId::Group { .. });
     let is_drawn = |id: &ObjectRef| scene.parts.iter().filter(is_unfolded).any(|it| it.objects.contains(id));
     let mut found = Vec::new();
     if !root.objects().any(is_drawn) {
@@ -210,11 +209,8 @@ fn undrawn_steps(report: &Report, scene: &Scene, incident: usize) -> Vec<String>
     }
     let steps: Vec<Step> = all.iter().map(|it| Step { after: None, about: vec![it.objects().cloned().collect()] }).collect();
     let numbers = places(scene, &steps);
-    let cards: Vec<usize> = numbers
-        .iter()
-        .filter(|(_, it)| it.cell.is_none() && matches!(scene.parts[it.part].shape, Shape::App(_)))
-        .map(|(_, it)| it.part)
-        .collect();
+    let cards: Vec<usize> =
+        numbers.iter().filter(|(_, it)| it.cell.is_none() && scene.parts[it.part].is_card()).map(|(_, it)| it.part).collect();
     if cards.iter().collect::<BTreeSet<_>>().len() < cards.len() {
         found.push("a card has two numbers".to_owned());
     }
@@ -231,7 +227,7 @@ fn lost_parts(report: &Report, scene: &Scene, request: &DiagramRequest) -> Vec<S
     let listed: BTreeSet<&ObjectRef> = listed.collect();
     let applications = report.cluster.pods.values().filter(|it| it.component.is_none() && report.cluster.pods.len() <= MAX_PODS);
     let mut found: Vec<String> = applications.filter(|it| !listed.contains(&it.id)).map(|it| format!("{:?} is nowhere", it.id)).collect();
-    let is_folded = |it: &&Part| it.shape != Shape::Band && it.captions.last() == Some(&Caption::Fold(true));
+    let is_folded = |it: &&Part| !it.is_band() && it.fold() == Some(Fold::Closed);
     for chip in scene
         .parts
         .iter()
@@ -257,7 +253,7 @@ fn empty_bands(scene: &Scene) -> Vec<String> {
         let mut inside = scene.parts.iter().filter(|part| part.id != band.id && band.rect.contains(part.rect));
         band.cells.is_none() && band.objects.is_empty() && !inside.any(has_fact)
     };
-    let bands = scene.parts.iter().filter(|part| part.shape == Shape::Band && part.parent.is_none() && part.rect.h > ONE_LINE);
+    let bands = scene.parts.iter().filter(|part| part.is_band() && part.parent.is_none() && part.rect.h > ONE_LINE);
     bands.filter(|band| is_empty(band)).map(|band| format!("{:?} is {} high without a fact", band.id, band.rect.h)).collect()
 }
 
@@ -346,7 +342,7 @@ fn nothing_that_a_simulation_stops_is_green() {
                 found.extend(green.map(|it| format!("{name}: {:?}", it.id)));
                 let into_stopped = scene.edges.iter().filter(|it| it.health < Health::Look && fates.is_off(part(&scene, &it.to)));
                 found.extend(into_stopped.map(|it| format!("{name}: the arrow to {:?}", it.to)));
-                stopped_cards += scene.parts.iter().filter(|it| matches!(it.shape, Shape::App(_)) && fates.is_off(it)).count();
+                stopped_cards += scene.parts.iter().filter(|it| it.is_card() && fates.is_off(it)).count();
             }
             found.extend(
                 [false_arrows(report, &drawn), lost_parts(report, &drawn, &request)].concat().iter().map(|it| format!("{name}: {it}")),

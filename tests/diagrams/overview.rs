@@ -5,7 +5,7 @@ use porthole_export::picture::poster::Poster;
 use porthole_layout::diagram::connections::draw as draw_connections;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::geometry::Rect;
-use porthole_layout::scene::{Health, Scene, Shape};
+use porthole_layout::scene::{Health, Scene};
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 
@@ -142,7 +142,7 @@ fn every_cluster_has_the_level_and_no_connection_crosses_a_card() {
             let scene = draw(&report, &DiagramRequest { width, height, opened: vec![group("level", level)], ..laptop() });
             assert_eq!(place(&scene, &group("namespaces", "")).is_some(), level == "cluster");
             faults.extend(check_diagram(&scene));
-            for part in scene.parts.iter().filter(|part| part.shape != Shape::Band && width == 1005) {
+            for part in scene.parts.iter().filter(|part| !part.is_band() && width == 1005) {
                 let edges = draw_connections(&scene, part).edges;
                 lines += edges.len();
                 faults.extend(line_faults(&Scene { edges, ..scene.clone() }));

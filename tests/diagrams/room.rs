@@ -1,10 +1,10 @@
 //! A diagram has equal cards on a grid from the top, in frames that hold only their own parts.
 
 use porthole_base::i18n::Lang;
-use porthole_export::captions::caption_text;
+use porthole_export::captions::title_text;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::face::{Format, Symbol};
-use porthole_layout::scene::{Caption, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Part, Scene};
 use porthole_model::part::PartId;
 
 use super::map_rules::clusters;
@@ -16,17 +16,17 @@ fn stage() -> DiagramRequest {
 }
 
 fn cards(scene: &Scene) -> Vec<&Part> {
-    scene.parts.iter().filter(|part| matches!(part.shape, Shape::App(face) if face.format == Format::Card)).collect()
+    scene.parts.iter().filter(|part| part.face().is_some_and(|face| face.format == Format::Card)).collect()
 }
 
 fn named<'a>(scene: &'a Scene, name: &str) -> &'a Part {
-    let is_named = |part: &&Part| part.captions.first().is_some_and(|title| caption_text(title, Lang::En) == name);
+    let is_named = |part: &&Part| title_text(part, Lang::En) == name;
     scene.parts.iter().find(is_named).unwrap_or_else(|| panic!("{name} is not drawn"))
 }
 
 /// Spare height stays below the diagram. Between two cards are at most the edges of two bands, an arrow, and two headings.
 fn spread_out(scene: &Scene) -> Option<String> {
-    let mut rects: Vec<_> = scene.parts.iter().filter(|part| part.shape != Shape::Band).map(|part| part.rect).collect();
+    let mut rects: Vec<_> = scene.parts.iter().filter(|part| !part.is_band()).map(|part| part.rect).collect();
     rects.sort_by(|one, other| one.y.total_cmp(&other.y));
     let mut bottom = 0.0_f32;
     for rect in rects {
@@ -41,8 +41,8 @@ fn spread_out(scene: &Scene) -> Option<String> {
 /// Only a cause may be larger than its neighbours.
 fn unequal_cards(scene: &Scene) -> Option<String> {
     let is_plain = |card: &&Part| {
-        let has_callout = scene.parts.iter().any(|part| part.shape == Shape::Callout && card.rect.contains(part.rect));
-        card.parent.is_some() && !has_callout && !card.captions.iter().any(|caption| matches!(caption, Caption::Reason(_)))
+        let has_callout = scene.parts.iter().any(|part| matches!(part.content, Content::Callout(_)) && card.rect.contains(part.rect));
+        card.parent.is_some() && !has_callout && card.reason().is_none()
     };
     let plain: Vec<&Part> = cards(scene).into_iter().filter(is_plain).collect();
     for card in &plain {
@@ -58,10 +58,10 @@ fn unequal_cards(scene: &Scene) -> Option<String> {
 
 fn outsider_in_frame(scene: &Scene) -> Option<String> {
     let is_frame = |part: &&Part| matches!(&part.id, PartId::Group { by, .. } if by == "namespace") && part.parent.is_none();
-    let frame = scene.parts.iter().filter(|part| part.shape == Shape::Band).find(is_frame)?;
+    let frame = scene.parts.iter().filter(|part| part.is_band()).find(is_frame)?;
     let PartId::Group { name, .. } = &frame.id else { return None };
     let is_outsider = |card: &Part| {
-        let is_host = matches!(card.shape, Shape::App(face) if face.symbol == Symbol::Outside && face.format == Format::Card);
+        let is_host = card.face().is_some_and(|face| face.symbol == Symbol::Outside && face.format == Format::Card);
         is_host || matches!(&card.id, PartId::Pod(id) if id.namespace.as_ref().is_some_and(|own| own != name))
     };
     let outsider = cards(scene).into_iter().find(|card| is_outsider(card) && frame.rect.overlaps(card.rect))?;
@@ -92,7 +92,7 @@ fn a_cluster_gets_denser_by_steps_and_keeps_every_workload() {
         let workloads =
             ["quay", "tides"].into_iter().flat_map(|namespace| (0..count).map(move |at| (namespace.to_owned(), format!("tug{at}"))));
         let scene = draw(&read(pods(workloads.chain([("kube-system".to_owned(), "coredns".to_owned())]))), &stage());
-        let is_tug = |part: &&Part| matches!(part.captions.first(), Some(Caption::Name(name)) if name.starts_with("tug"));
+        let is_tug = |part: &&Part| matches!(part.title(), Some(Caption::Name(name)) if name.starts_with("tug"));
         let tugs: Vec<&Part> = scene.parts.iter().filter(is_tug).collect();
         assert!(tugs.len() >= (2 * count).min(50), "{} of {}", tugs.len(), 2 * count);
         heights.push(tugs[0].rect.h);

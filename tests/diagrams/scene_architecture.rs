@@ -204,7 +204,7 @@ fn an_address_of_one_node_leads_to_that_node_alone() {
     report.cluster.endpoints[0].value.host = "10.0.0.12".to_owned();
     let scene = layout(&report);
     assert_eq!(scene.edges.iter().filter(|it| it.from == PartId::Endpoint).count(), 1);
-    assert!(part(&scene, &PartId::Endpoint).captions.contains(&Caption::EndpointKind { balanced: false }));
+    assert!(part(&scene, &PartId::Endpoint).captions().contains(&Caption::EndpointKind { balanced: false }));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use porthole_explain::panel::explain;
 use porthole_layout::geometry::Rect;
 use porthole_layout::layout;
 use porthole_layout::request::{LayoutRequest, Picture};
-use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Health, Part, Scene};
 use porthole_model::event::Event;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -24,8 +24,12 @@ fn drawn(report: &Report) -> Scene {
     layout(report, &LayoutRequest { picture: Picture::Timeline, ..LayoutRequest::default() })
 }
 
-fn of_shape(scene: &Scene, shape: Shape) -> Vec<&Part> {
-    scene.parts.iter().filter(|it| it.shape == shape).collect()
+fn lanes_of(scene: &Scene) -> Vec<&Part> {
+    scene.parts.iter().filter(|it| matches!(it.content, Content::Lane { .. })).collect()
+}
+
+fn marks_of(scene: &Scene) -> Vec<&Part> {
+    scene.parts.iter().filter(|it| matches!(it.content, Content::Mark(_))).collect()
 }
 
 fn check(scene: &Scene) {
@@ -42,15 +46,15 @@ fn check(scene: &Scene) {
     let count = words.len();
     words.dedup();
     assert_eq!(words.len(), count, "an identity twice");
-    let lanes = of_shape(scene, Shape::Lane);
+    let lanes = lanes_of(scene);
     for pair in lanes.windows(2) {
         assert!(pair[0].rect.bottom() < pair[1].rect.y, "lanes in order, apart");
     }
     // Within a lane, marks are in time order and do not overlap.
-    let marks = of_shape(scene, Shape::Mark);
+    let marks = marks_of(scene);
     for (i, mark) in marks.iter().enumerate() {
         let lane = &scene.parts[mark.parent.expect("a lane")];
-        assert!(lane.shape == Shape::Lane && lane.rect.contains(mark.rect), "{:?} leaves its lane", mark.id);
+        assert!(matches!(lane.content, Content::Lane { .. }) && lane.rect.contains(mark.rect), "{:?} leaves its lane", mark.id);
         for other in marks[i + 1..].iter().filter(|it| it.parent == mark.parent) {
             assert!(!mark.rect.overlaps(other.rect), "{:?} {:?} overlaps {:?} {:?}", mark.id, mark.rect, other.id, other.rect);
             let (PartId::Moment { from, to, lasting, .. }, PartId::Moment { from: next, to: last, lasting: lasts, .. }) =
@@ -64,9 +68,12 @@ fn check(scene: &Scene) {
             }
         }
     }
-    let ticks: Vec<(i64, f32)> = of_shape(scene, Shape::Tick)
-        .into_iter()
-        .filter_map(|it| if let Some(Caption::Ago(secs)) = it.captions.first() { Some((*secs, it.rect.center().x)) } else { None })
+    let ticks: Vec<(i64, f32)> = scene
+        .parts
+        .iter()
+        .filter_map(
+            |it| if let Content::Tick { label: Caption::Ago(secs), .. } = it.content { Some((secs, it.rect.center().x)) } else { None },
+        )
         .collect();
     assert!((4..=13).contains(&ticks.len()), "{} ticks", ticks.len());
     for pair in ticks.windows(2) {
@@ -106,7 +113,7 @@ proptest! {
         let scene = drawn(&report);
         check(&scene);
         prop_assert_eq!(&drawn(&report), &scene);
-        for mark in of_shape(&scene, Shape::Mark) {
+        for mark in marks_of(&scene) {
             let explanation = explain(&report, &mark.id);
             prop_assert!(!explanation.state.is_empty() && explanation.subtitle.en != "not in this text", "{:?}", mark.id);
         }
@@ -143,12 +150,12 @@ fn a_small_timeline_in_full() {
 #[test]
 fn marks_show_health_and_quiet_objects_have_no_lane() {
     let scene = drawn(&read(EVENTS));
-    let lanes: Vec<&PartId> = of_shape(&scene, Shape::Lane).into_iter().map(|it| &it.id).collect();
+    let lanes: Vec<&PartId> = lanes_of(&scene).into_iter().map(|it| &it.id).collect();
     let web = PartId::Pod(ObjectRef::pod(Some("shop"), "web-1"));
     assert_eq!(lanes, [&web, &PartId::Node("w-1".to_owned())]);
-    let ranks: Vec<Health> = of_shape(&scene, Shape::Mark).into_iter().map(|it| it.health).collect();
+    let ranks: Vec<Health> = marks_of(&scene).into_iter().map(|it| it.health).collect();
     assert!(ranks.contains(&Health::Ok) && ranks.contains(&Health::Look) && ranks.contains(&Health::Broken));
-    let signs = scene.parts.iter().filter(|it| matches!(it.captions.first(), Some(Caption::FirstSign { .. }))).count();
+    let signs = scene.parts.iter().filter(|it| matches!(it.title(), Some(Caption::FirstSign { .. }))).count();
     assert!(signs > 0, "an incident has a first sign");
 }
 
@@ -159,8 +166,8 @@ fn an_event_in_both_a_list_and_a_description_appears_once() {
     let one = event(&id, "FailedCreate", 300, None, "Warning");
     report.cluster.events = vec![Event { age_secs: Some(318), count: Some(9), ..one.clone() }, one];
     let scene = drawn(&report);
-    let mark = of_shape(&scene, Shape::Mark)[0];
-    assert!(!mark.captions.iter().any(|it| matches!(it, Caption::More(_))) && mark.captions.contains(&Caption::Times(9)), "{mark:?}");
+    let mark = marks_of(&scene)[0];
+    assert!(!mark.captions().iter().any(|it| matches!(it, Caption::More(_))) && mark.captions().contains(&Caption::Times(9)), "{mark:?}");
 }
 
 #[test]
@@ -177,8 +184,8 @@ fn lanes_beyond_the_limit_are_counted() {
     }
     let scene = drawn(&report);
     check(&scene);
-    assert_eq!(of_shape(&scene, Shape::Lane).len(), 60);
-    assert!(scene.parts.iter().any(|it| it.captions == [Caption::More(49_940)]));
+    assert_eq!(lanes_of(&scene).len(), 60);
+    assert!(scene.parts.iter().any(|it| it.captions() == [Caption::More(49_940)]));
 }
 
 #[test]
@@ -197,9 +204,9 @@ fn old_restarts_neither_colour_a_healthy_lane_nor_are_a_first_sign() {
         "$ kubectl get pods -n shop\nNAME    READY   STATUS             RESTARTS       AGE\n\
          web-1   0/1     CrashLoopBackOff   39 (90s ago)   2d\napi-1   1/1     Running            1 (88m ago)    2d\n",
     ));
-    let lanes: Vec<Health> = of_shape(&scene, Shape::Lane).into_iter().map(|it| it.health).collect();
+    let lanes: Vec<Health> = lanes_of(&scene).into_iter().map(|it| it.health).collect();
     assert_eq!(lanes, [Health::Broken, Health::Ok]);
-    assert!(!scene.parts.iter().any(|it| matches!(it.captions.first(), Some(Caption::FirstSign { .. }))));
+    assert!(!scene.parts.iter().any(|it| matches!(it.title(), Some(Caption::FirstSign { .. }))));
 }
 
 #[test]
@@ -208,7 +215,7 @@ fn a_mark_quotes_its_log_line_and_names_no_rule() {
         "$ kubectl logs -n shop web-1 --timestamps\n2026-03-02T14:03:10Z ERROR dial tcp 10.96.0.7:5432: connect: connection refused\n",
     );
     let scene = drawn(&report);
-    let mark = of_shape(&scene, Shape::Mark)[0];
-    assert!(matches!(&mark.captions[0], Caption::Verbatim(line) if line.contains("connection refused")), "{mark:?}");
+    let mark = marks_of(&scene)[0];
+    assert!(matches!(mark.title(), Some(Caption::Verbatim(line)) if line.contains("connection refused")), "{mark:?}");
     assert!(!explain(&report, &mark.id).title.en.contains(&report.cluster.logs[0].signature));
 }

@@ -10,7 +10,7 @@ use porthole_export::xml::xml;
 use porthole_layout::geometry::{Point, Rect, Size};
 use porthole_layout::layout;
 use porthole_layout::request::LayoutRequest;
-use porthole_layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Cells, Content, Edge, Health, Part, Scene, Texts};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
@@ -35,30 +35,29 @@ const HOSTILE: &[&str] = &[
 /// Characters that must never appear unescaped.
 const HIDDEN: [char; 8] = ['\u{202e}', '\u{202c}', '\u{200b}', '\u{feff}', '\u{1b}', '\u{0}', '\u{9b}', '\r'];
 
-fn part(name: &str, parent: Option<usize>, shape: Shape) -> Part {
+fn part(name: &str, parent: Option<usize>, content: fn(Texts) -> Content) -> Part {
+    let part = Part::new(
+        PartId::Node(name.to_owned()),
+        content(Texts::with_details(Caption::Name(name.to_owned()), [Caption::Verbatim(name.to_owned())])),
+    );
     Part {
-        id: PartId::Node(name.to_owned()),
         parent,
         rect: Rect { x: 10.4, y: 20.0, w: 200.0, h: 80.0 },
-        shape,
         health: Health::Broken,
-        presence: Drawn::Seen,
-        captions: vec![Caption::Name(name.to_owned()), Caption::Verbatim(name.to_owned())],
-        objects: Vec::new(),
-        focusable: true,
-        cells: (shape == Shape::Chip).then(|| Cells {
+        cells: part.is_chip().then(|| Cells {
             at: Point { x: 12.0, y: 30.0 },
             columns: 2,
             pitch: 10.0,
             of: vec![(ObjectRef::pod(None, name), Health::Broken)],
         }),
+        ..part
     }
 }
 
 fn hostile() -> Scene {
-    let mut parts = vec![part("around", None, Shape::Band)];
-    parts.extend(HOSTILE.iter().map(|name| part(name, Some(0), Shape::Card)));
-    parts.push(part("tile", None, Shape::Chip));
+    let mut parts = vec![part("around", None, |texts| Content::Band(Some(texts)))];
+    parts.extend(HOSTILE.iter().map(|name| part(name, Some(0), Content::Note)));
+    parts.push(part("tile", None, Content::Chip));
     let edge = |name: &&str| Edge {
         from: PartId::Node("tile".to_owned()),
         to: PartId::Node((*name).to_owned()),
@@ -155,7 +154,7 @@ fn the_lesson_is_drawn_with_its_missing_etcd() {
     // The relative positions of nested boxes add up to their positions in the scene.
     let of = |id: &str| elements.iter().position(|it| it.attributes.contains(&("id".to_owned(), id.to_owned())));
     let get = |at: usize, name: &str| elements[at].attributes.iter().find(|(it, _)| it == name).map_or_default(|(_, it)| it.clone());
-    for (i, part) in scene.parts.iter().enumerate().filter(|(_, it)| !matches!(it.shape, Shape::Section | Shape::Label)) {
+    for (i, part) in scene.parts.iter().enumerate().filter(|(_, it)| !matches!(it.content, Content::Section { .. } | Content::Label(_))) {
         let (mut x, mut y) = (0, 0);
         let mut at = of(&format!("p{i}"));
         while let Some(cell) = at.filter(|it| get(*it, "parent") != "0") {
@@ -170,7 +169,7 @@ fn the_lesson_is_drawn_with_its_missing_etcd() {
 #[test]
 fn a_large_diagram_stays_within_the_mermaid_limit() {
     let mut scene = hostile();
-    scene.parts.extend((0..900).map(|i| part(&format!("worker-with-a-long-name-{i:04}"), Some(0), Shape::Card)));
+    scene.parts.extend((0..900).map(|i| part(&format!("worker-with-a-long-name-{i:04}"), Some(0), Content::Note)));
     let chart = mermaid(&scene, &|it| caption_text(it, Lang::En), Lang::En);
     assert!(chart.len() < 80_000 && chart.contains("worker-with-a-long-name-0899\"]"), "{}", chart.len());
 }

@@ -40,7 +40,7 @@ fn counts(report: &Report) -> Vec<String> {
     let texts = scene
         .parts
         .iter()
-        .flat_map(|part| part.captions.iter().map(move |it| format!("{:?} {}", part.captions[0], caption_text(it, Lang::En))));
+        .flat_map(|part| part.captions().into_iter().map(move |it| format!("{:?} {}", part.title(), caption_text(&it, Lang::En))));
     texts.filter(|it| it.contains(" ready") || it.contains('×')).collect()
 }
 

@@ -79,7 +79,7 @@ fn the_first_step_draws_pods_inside_nodes() {
         let request = DiagramRequest { width: 612, parts: steps(&report).remove(0).lit, only_focus: true, ..DiagramRequest::default() };
         let scene = draw(&report, &request);
         let is_in_node = |parent: Option<usize>| parent.is_some_and(|at| matches!(scene.parts[at].id, PartId::Node(_)));
-        let pods = scene.parts.iter().filter(|part| is_in_node(part.parent) && format!("{:?}", part.captions).contains("Pod "));
+        let pods = scene.parts.iter().filter(|part| is_in_node(part.parent) && format!("{:?}", part.captions()).contains("Pod "));
         assert!(pods.count() >= 4, "{scene:?}");
     }
 }

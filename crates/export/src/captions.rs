@@ -10,7 +10,7 @@ use porthole_explain::words::{ago, happened};
 use porthole_layout::edge_purpose::EdgePurpose;
 use porthole_layout::measure::SIGN_CHARS;
 use porthole_layout::request::Grouping;
-use porthole_layout::scene::{Caption, Fineness};
+use porthole_layout::scene::{Caption, Fineness, Part, Texts};
 use porthole_model::part::Section;
 use porthole_model::products;
 use porthole_model::records::record;
@@ -18,6 +18,16 @@ use porthole_model::records::record;
 /// A caption in the user's language, with hidden characters made visible.
 pub fn caption_text(caption: &Caption, lang: Lang) -> String {
     reveal_for_page(phrase_of(caption).get(lang))
+}
+
+/// What a part is called; empty if it has no title.
+pub fn title_text(part: &Part, lang: Lang) -> String {
+    part.title().map_or_default(|title| caption_text(&title, lang))
+}
+
+/// What is drawn after a name. An icon shows that a pod was placed by counting.
+pub fn remark_texts(texts: &Texts, lang: Lang) -> Vec<String> {
+    texts.remarks().filter(|remark| *remark != Caption::PlacedByCounting).map(|remark| caption_text(&remark, lang)).collect()
 }
 
 fn phrase_of(caption: &Caption) -> Phrase {
@@ -35,8 +45,6 @@ fn phrase_of(caption: &Caption) -> Phrase {
         }
         Caption::ReadyOf(ready, total) => phrase!("{ready} of {total} ready", "{ready}/{total} 就绪", ready = ready, total = total),
         Caption::JoinedByName => phrase!("Service inferred from its name", "Service 按名称推断"),
-        Caption::Setting(setting) => setting.phrase(),
-        Caption::Reason(words) => words.clone(),
         Caption::Component(id) => record(id).map_or_default(|record| record.label.phrase()),
         Caption::Section(section) => section_name(*section).phrase(),
         Caption::NodeLine { ip, roles, version } => {
@@ -106,8 +114,6 @@ fn of_nodes(caption: &Caption) -> Phrase {
 /// Captions of the workloads and traffic views.
 fn of_objects(caption: &Caption) -> Phrase {
     match caption {
-        Caption::Fold(true) => text!("collapsed", "已折叠").phrase(),
-        Caption::Fold(false) => text!("expanded", "已展开").phrase(),
         Caption::NamespaceNotTold => text!("namespace not shown", "未显示命名空间").phrase(),
         Caption::Workloads(1) => text!("1 workload", "1 个工作负载").phrase(),
         Caption::Workloads(n) => phrase!("{n} workloads", "{n} 个工作负载", n = grouped(*n)),

@@ -3,7 +3,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_layout::geometry::{Point, Rect};
-use porthole_layout::scene::{Edge, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Content, Edge, Health, Part, Scene};
 
 use crate::outline::{CaptionText, Look, Outline, lines, shape_look};
 use crate::xml::xml;
@@ -22,7 +22,7 @@ pub fn drawio(scene: &Scene, words: CaptionText<'_>, lang: Lang) -> String {
         let around = part.parent.and_then(|parent| Some((parent, scene.parts.get(parent)?)));
         let (parent, origin) = around.map_or(("1".to_owned(), Point::default()), |(at, it)| (format!("p{at}"), corner(it.rect)));
         // There is room for one line above a row of cards.
-        let shown = if part.shape == Shape::Section { 1 } else { usize::MAX };
+        let shown = if matches!(part.content, Content::Section { .. }) { 1 } else { usize::MAX };
         let label: Vec<String> = lines(part, words, lang).iter().take(shown).map(|it| xml(it)).collect();
         let style = style(part, outline.has_children(at) || part.cells.is_some());
         vertex(&mut out, &format!("p{at}"), &parent, &label.join("&#10;"), &style, part.rect, origin);
@@ -77,9 +77,9 @@ fn docked(end: &str, at: Point, rect: Rect) -> String {
 }
 
 fn style(part: &Part, holds: bool) -> String {
-    let (fill, stroke, ink, dash) = match (part.shape, shape_look(part)) {
-        (Shape::Client, _) => ("#14213d", "#14213d", "#eef3fc", ""),
-        (Shape::Section, _) => ("none", "none", "#4d5b76", ""),
+    let (fill, stroke, ink, dash) = match (&part.content, shape_look(part)) {
+        (Content::Client(_), _) => ("#14213d", "#14213d", "#eef3fc", ""),
+        (Content::Section { .. }, _) => ("none", "none", "#4d5b76", ""),
         (_, Look::Broken) if !holds => ("#fff0eb", "#b3300f", "#b3300f", ""),
         (_, Look::Attention) if !holds => ("#fff8e8", "#945200", "#14213d", ""),
         (_, Look::Absent) => ("#fff0eb", "#b3300f", "#b3300f", "dashed=1;"),
@@ -89,8 +89,8 @@ fn style(part: &Part, holds: bool) -> String {
         (_, Look::Ok) if holds => ("#eef2f9", "#d5deeb", "#14213d", ""),
         (_, Look::Ok) => ("#ffffff", "#c3cfe0", "#14213d", ""),
     };
-    let form = match part.shape {
-        Shape::Gauge { .. } | Shape::Mark => "arcSize=50;",
+    let form = match part.content {
+        Content::Gauge(_) | Content::Mark(_) => "arcSize=50;",
         _ => "arcSize=12;",
     };
     let label = if holds { "container=1;collapsible=0;verticalAlign=top;align=left;spacingLeft=8;fontStyle=1;" } else { "" };

@@ -26,10 +26,8 @@ fn name(scene: &Scene, part: &Part, lang: Lang) -> String {
         return text!("the other members", "其他成员").get(lang).to_owned();
     }
     // The band around the namespaces can lack a title.
-    if part.captions.is_empty() {
-        return text!("the namespaces", "各命名空间").get(lang).to_owned();
-    }
-    let title = part.captions.first().map_or_default(|it| caption_text(it, lang));
+    let Some(title) = part.title() else { return text!("the namespaces", "各命名空间").get(lang).to_owned() };
+    let title = caption_text(&title, lang);
     node_of(scene, part).map_or(title.clone(), |node| format!("{title} ({node})"))
 }
 
@@ -61,18 +59,17 @@ pub fn line_at(scene: &Scene, at: Point, reach: f32) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use porthole_layout::canvas::Canvas;
-    use porthole_layout::card::Card;
     use porthole_layout::edge_purpose::EdgePurpose;
     use porthole_layout::geometry::Rect;
-    use porthole_layout::scene::Shape;
+    use porthole_layout::scene::{Content, Texts};
 
     use super::*;
 
     fn scene() -> Scene {
         let mut canvas = Canvas::default();
         for (id, name, x) in [(PartId::Kubectl, "kubectl", 0.0), (PartId::Endpoint, "api:6443", 100.0)] {
-            let card = Card::new(id, vec![Caption::Verbatim(name.to_owned())]);
-            canvas.add(None, Rect { x, y: 0.0, w: 40.0, h: 40.0 }, Shape::Card, &card);
+            let card = Part::new(id, Content::Note(Texts::new(Caption::Verbatim(name.to_owned()))));
+            canvas.add(None, Rect { x, y: 0.0, w: 40.0, h: 40.0 }, card);
         }
         canvas.connect(Edge {
             from: PartId::Kubectl,

@@ -2,7 +2,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::visible::reveal_hidden;
-use porthole_layout::scene::{Health, Part, Scene, Shape};
+use porthole_layout::scene::{Content, Health, Part, Scene};
 
 use crate::outline::{CaptionText, Look, Outline, lines, shape_look};
 
@@ -87,9 +87,9 @@ impl Chart<'_> {
             self.text += &format!("{indent}end\n");
             return;
         }
-        let (open, close) = match part.shape {
-            Shape::Client | Shape::Endpoint => ("([", "])"),
-            Shape::Gauge { .. } => ("{{", "}}"),
+        let (open, close) = match part.content {
+            Content::Client(_) | Content::Endpoint { .. } => ("([", "])"),
+            Content::Gauge(_) => ("{{", "}}"),
             _ => ("[", "]"),
         };
         self.text += &format!("{indent}n{at}{open}\"{caption}\"{close}\n");

@@ -2,7 +2,9 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::phrase;
-use porthole_layout::scene::{Caption, Drawn, Face, Format, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Drawn, Face, Format, Health, Part, Scene};
+
+use crate::picture::steps::circled;
 
 /// Renders a caption as text.
 pub(crate) type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;
@@ -21,8 +23,10 @@ impl<'a> Outline<'a> {
         // In the architecture, a section is only a title above a lane.
         let has_titles = scene.is_fitted();
         let is_kept = |it: &&Part| {
-            !matches!(it.shape, Shape::App(Face { format: Format::Stage, .. }) | Shape::Meter { .. } | Shape::Tick | Shape::Label)
-                && (it.shape != Shape::Section || !has_titles)
+            !matches!(
+                it.content,
+                Content::Card(Face { format: Format::Stage, .. }, _) | Content::Meter { .. } | Content::Tick { .. } | Content::Label(_)
+            ) && (!matches!(it.content, Content::Section { .. }) || !has_titles)
         };
         let parts: Vec<Option<&Part>> = scene.parts.iter().map(|it| Some(it).filter(is_kept)).collect();
         let mut inside = vec![Vec::new(); parts.len()];
@@ -55,15 +59,15 @@ impl<'a> Outline<'a> {
 
 /// The lines on a part, with the number of its squares.
 pub(crate) fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
-    let mut lines: Vec<String> = part
-        .captions
-        .iter()
-        .filter(|it| !matches!(it, Caption::Fold(_)) || part.shape != Shape::Chip)
-        .map(words)
-        .filter(|it| !it.is_empty())
-        .collect();
+    let mut lines = Vec::new();
+    if let Some(title) = part.title() {
+        let numbers = part.steps.iter().map(|step| circled(*step));
+        lines.push(numbers.chain([words(&title)]).collect::<Vec<_>>().join(" "));
+    }
+    lines.extend(part.remarks().iter().map(words));
+    lines.retain(|line| !line.is_empty());
     // The dots of a card say no more than its state and its count.
-    if let Some(cells) = part.cells.as_ref().filter(|_| !matches!(part.shape, Shape::App(_)) && !part.is_tile()) {
+    if let Some(cells) = part.cells.as_ref().filter(|_| !part.is_card() && !part.is_tile()) {
         let broken = cells.of.iter().filter(|(_, health)| *health >= Health::Look).count();
         let counts = phrase!("{all} total, {broken} with a fault", "共 {all} 个，故障 {broken} 个", all = cells.of.len(), broken = broken);
         lines.push(counts.get(lang).to_owned());

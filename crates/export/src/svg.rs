@@ -26,7 +26,7 @@ use porthole_layout::scene::{Part, Scene};
 
 use crate::svg::decimal::tenths;
 use crate::svg::labels::label;
-use crate::svg::parts::{content, is_ground, part_classes};
+use crate::svg::parts::{content, part_classes};
 use crate::svg::shapes::hatch;
 use crate::svg::tree::{Svg, svg};
 
@@ -73,7 +73,7 @@ pub fn elements(scene: &Scene, view: &str, lang: Lang) -> Svg {
         let tooltip = part.focusable.then(|| Svg::element("title").around(Svg::Text(label(scene, part, lang))));
         Svg::group(svg![tooltip, content(scene, part, lang)]).with("class", part_classes(part))
     };
-    let parts = |ground: bool| scene.parts.iter().filter(|it| is_ground(it.shape) == ground).map(part).collect::<Svg>();
+    let parts = |ground: bool| scene.parts.iter().filter(|it| it.is_ground() == ground).map(part).collect::<Svg>();
     let edges: Svg = scene.edges.iter().map(|it| edge::edge_in(scene, it, "", lang)).collect();
     let sides = ["x", "y", "width", "height"].into_iter().zip(view.split(' '));
     let ground = sides.fold(Svg::element("rect").with("class", "dg-sheet"), |rect, (name, value)| rect.with(name, value));

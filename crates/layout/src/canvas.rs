@@ -1,10 +1,7 @@
 //! A scene under construction.
 
-use porthole_model::part::{PartId, Section};
-
-use crate::card::Card;
 use crate::geometry::{Point, Rect, Size};
-use crate::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
+use crate::scene::{Cells, Edge, Part, Scene};
 
 /// Margin around everything, in which the outermost edges run.
 pub(crate) const MARGIN: f32 = 36.0;
@@ -21,29 +18,10 @@ impl Canvas {
         Self { parts, edges: Vec::new() }
     }
 
-    /// Adds a part; returns its index.
-    pub fn add(&mut self, parent: Option<usize>, rect: Rect, shape: Shape, card: &Card) -> usize {
-        let focusable = !matches!(shape, Shape::Section | Shape::Meter { .. } | Shape::Tick | Shape::Callout);
-        self.parts.push(Part {
-            id: card.id.clone(),
-            parent,
-            rect,
-            shape,
-            health: card.health,
-            presence: card.presence,
-            captions: card.captions.clone(),
-            objects: card.objects.clone(),
-            focusable,
-            cells: None,
-        });
+    /// Adds a part at a place; returns its index.
+    pub fn add(&mut self, parent: Option<usize>, rect: Rect, part: Part) -> usize {
+        self.parts.push(Part { parent, rect, ..part });
         self.parts.len() - 1
-    }
-
-    /// Adds a title with room for cards below it.
-    pub(crate) fn section(&mut self, parent: usize, rect: Rect, of: &str, section: Section, remark: Option<Caption>) -> usize {
-        let id = PartId::Section { of: of.to_owned(), section };
-        let captions = std::iter::once(Caption::Section(section)).chain(remark).collect();
-        self.add(Some(parent), rect, Shape::Section, &Card { health: Health::Ok, presence: Drawn::Seen, ..Card::new(id, captions) })
     }
 
     /// Adds squares to a part.

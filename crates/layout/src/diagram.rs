@@ -40,7 +40,6 @@ use porthole_session::report::Report;
 use serde::{Deserialize, Serialize};
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::counts::without_partial_counts;
 use crate::diagram::card::{ObjectCard, nodes};
 use crate::diagram::chips::{LOW, group, words};
@@ -52,7 +51,7 @@ use crate::geometry::{Rect, Size};
 use crate::health::{Ranked, StateCache};
 use crate::natural::compare_names;
 use crate::request::{LayoutRequest, Picture};
-use crate::scene::{Caption, Scene, Shape};
+use crate::scene::{Content, Fold, Part, Scene, Texts};
 
 /// The minimum layout width, in CSS pixels.
 const MIN_WIDTH: u32 = 300;
@@ -270,14 +269,14 @@ fn make_ids_unique(scene: &mut Scene) {
 }
 
 /// A band of at most one chip.
-struct Line(Option<Card>);
+struct Line(Option<Part>);
 
 impl Line {
     fn close(request: &DiagramRequest) -> Self {
-        let captions = vec![words(phrase!("Show less", "收起")), Caption::Fold(false)];
+        let texts = Texts { fold: Some(Fold::Open), ..Texts::new(words(phrase!("Show less", "收起"))) };
         Self(
             (request.height > 0 && request.opened.iter().any(|chip| Level::of_fold(chip).is_some()))
-                .then(|| Card::new(close_chip(), captions)),
+                .then(|| Part::new(close_chip(), Content::Chip(texts))),
         )
     }
 
@@ -286,7 +285,7 @@ impl Line {
         let items: Vec<&Item> = items.filter(|item| item.card.symbol.is_workload()).collect();
         let n: usize = items.iter().map(|item| item.workloads()).sum();
         let title = phrase!("{n} other ‹workload|workloads›", "另有 {n} 个工作负载", n = n);
-        Self((n > 0).then(|| ObjectCard::fold(above.chip(), title, items.into_iter().map(|item| &item.card)).card()))
+        Self((n > 0).then(|| ObjectCard::fold(above.chip(), title, items.into_iter().map(|item| &item.card)).chip()))
     }
 
     /// The note about missing input. For manifests, the answer says that nothing shows what runs.
@@ -304,7 +303,7 @@ impl Band for Line {
                 id if *id == close_chip() => 150.0,
                 _ => width.min(290.0),
             };
-            canvas.add(None, Rect { x: 0.0, y: 0.0, w, h: LOW - 4.0 }, Shape::Chip, card);
+            canvas.add(None, Rect { x: 0.0, y: 0.0, w, h: LOW - 4.0 }, card.clone());
         }
         canvas
     }

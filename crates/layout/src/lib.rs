@@ -4,7 +4,7 @@
 //! It must not know colours, fonts or the page, and it does not interpret messages: a card's words come from its finding. Start reading at
 //! `draw` in `diagram.rs`.
 //!
-//! The diagram and the timeline are each a scene: parts with an identity, a health, and typed captions that the painter translates. Widths
+//! The diagram and the timeline are each a scene: parts with an identity, a health and a `Content`, which the painter words. Widths
 //! of captions are estimates, in the longer of the two languages, so that switching the language moves nothing. `Cells` are squares, one
 //! for each object, because 150,000 pods as separate parts would be too many.
 //!
@@ -21,7 +21,6 @@
 
 pub(crate) mod architecture;
 pub mod canvas;
-pub mod card;
 mod counts;
 pub mod diagram;
 pub mod edge_purpose;

@@ -91,7 +91,6 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::ReadyOf(ready, total) => digits(u64::from(*ready)) + digits(u64::from(*total)) + 5.6,
         Caption::Component(id) => record(id).map_or(0.0, |record| ems(record.label.en()).max(ems(record.label.zh()))),
         Caption::JoinedByName => 17.0,
-        Caption::Setting(setting) => ems(&setting.phrase().en),
         Caption::Section(_) => 16.0,
         Caption::NodeLine { ip, roles, version } => {
             ip.as_deref().map_or(0.0, |it| ems(it) + 1.13) + ems(roles) + version.as_deref().map_or(0.0, |it| ems(it) + 1.13)
@@ -102,7 +101,7 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::PlacedByCounting => 18.0,
         Caption::EndpointKind { .. } => 15.2,
         Caption::Refused => 4.6,
-        Caption::Words(text) | Caption::Reason(text) | Caption::Reference { words: text, .. } => ems(&text.en).max(ems(&text.zh)),
+        Caption::Words(text) | Caption::Reference { words: text, .. } => ems(&text.en).max(ems(&text.zh)),
         Caption::Port(ports) => ems(ports) + letter(':'),
         Caption::More(n) => digits(u64::from(*n)) + 4.0,
         Caption::OnlyNamespaces(names) => names.iter().map(|it| ems(it) + 1.0).sum::<f32>() + 56.0,
@@ -121,7 +120,6 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::Clock(..) => 5.0,
         Caption::TimeAxis { .. } => 88.0,
         Caption::FirstSign { headline, .. } => ems(&truncate(&headline.en, SIGN_CHARS)).max(ems(&truncate(&headline.zh, SIGN_CHARS))) + 8.0,
-        Caption::Fold(_) => 4.9,
         Caption::NamespaceNotTold => 14.5,
         Caption::Workloads(n) => digits(u64::from(*n)) + 6.8,
         Caption::Completed(done, all) => digits(u64::from(*done)) + digits(u64::from(*all)) + 7.2,

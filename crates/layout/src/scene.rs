@@ -1,16 +1,19 @@
 //! The result of layout: parts and edges in a plane. No colours, no DOM.
 
 mod caption;
+mod content;
 pub mod face;
+mod part;
 mod setting;
 
-use porthole_base::kind::Kind;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
 pub use self::caption::{Caption, Fineness};
+pub use self::content::{Callout, Content, Fold, Gauge, Mismatch, MismatchEnd, Texts};
 pub use self::face::{Face, Format, Head, Symbol};
+pub use self::part::Part;
 pub use self::setting::{Figure, Setting};
 use crate::geometry::{Point, Rect, Size};
 
@@ -33,74 +36,7 @@ impl Scene {
 
     /// Whether it was laid out for its room, and is shown at that room's width.
     pub fn is_fitted(&self) -> bool {
-        self.parts.iter().any(|it| matches!(it.shape, Shape::Band | Shape::Chip))
-    }
-}
-
-/// One part.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Part {
-    /// Its identity, stable between runs.
-    pub id: PartId,
-    /// Index of the part that contains it.
-    pub parent: Option<usize>,
-    /// Its position and size.
-    pub rect: Rect,
-    pub shape: Shape,
-    pub health: Health,
-    /// Whether the part was seen in the text, inferred, missing or not shown.
-    pub presence: Drawn,
-    /// Texts inside, top to bottom.
-    pub captions: Vec<Caption>,
-    /// The objects it stands for.
-    pub objects: Vec<ObjectRef>,
-    /// Whether the keyboard can focus it.
-    pub focusable: bool,
-    /// Small squares inside, one for each object.
-    pub cells: Option<Cells>,
-}
-
-impl Part {
-    /// The id of the component or add-on that it draws.
-    pub fn product(&self) -> Option<&str> {
-        match (&self.id, self.captions.first()) {
-            (PartId::Product(id) | PartId::Component { product: id, .. }, _) | (_, Some(Caption::Product(id))) => Some(id),
-            _ => None,
-        }
-    }
-
-    /// The id of the record that explains it.
-    pub fn component(&self) -> Option<&str> {
-        let labelled = self.captions.iter().find_map(|caption| if let Caption::Component(id) = caption { Some(id.as_str()) } else { None });
-        labelled.or(self.product())
-    }
-
-    /// [`Self::component`], if the part is the card of a product.
-    pub(crate) fn record_of_product(&self) -> Option<&str> {
-        self.product().and(self.component())
-    }
-
-    pub fn reason(&self) -> Option<&Caption> {
-        self.captions.iter().find(|caption| matches!(caption, Caption::Reason(_)))
-    }
-
-    /// Whether a click unfolds or folds it.
-    pub fn is_fold(&self) -> bool {
-        matches!(self.captions.last(), Some(Caption::Fold(_)))
-    }
-
-    /// Whether it is a namespace on the cluster level.
-    pub fn is_tile(&self) -> bool {
-        self.shape == Shape::Band && self.parent.is_some() && matches!(&self.id, PartId::Group { by, .. } if by == "namespace")
-    }
-
-    /// Whether it is that object's own part, and does not merely list it.
-    pub fn is(&self, object: &ObjectRef) -> bool {
-        match &self.id {
-            PartId::Pod(id) => id == object,
-            PartId::Node(name) => object.kind == Kind::Node && *name == object.name,
-            _ => false,
-        }
+        self.parts.iter().any(|it| matches!(it.content, Content::Band(_) | Content::Chip(_)))
     }
 }
 
@@ -144,46 +80,6 @@ impl Cells {
     pub fn height(&self) -> f32 {
         self.of.len().div_ceil(self.columns.max(1) as usize) as f32 * self.pitch
     }
-}
-
-/// The shape of a part.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Shape {
-    /// A title with parts below it, without a border.
-    Section,
-    /// A rounded box with a title and one or two lines.
-    Card,
-    /// kubectl: the dark terminal box.
-    Client,
-    /// The endpoint: the box with the address.
-    Endpoint,
-    /// The quorum gauge, with a segment for each member.
-    Gauge {
-        /// The total number of members.
-        members: u32,
-        /// Members alive.
-        alive: u32,
-        /// Members needed.
-        needed: u32,
-    },
-    /// A bar with its fill level in thousandths; above 1000 means overcommitted.
-    Meter { permille: u32 },
-    /// A row of the timeline, with a name at its left end.
-    Lane,
-    /// A point or a time span in a lane.
-    Mark,
-    /// A line across all lanes with a label at its top.
-    Tick,
-    /// An area of the diagram, with a heading.
-    Band,
-    /// A box of the diagram, with a title and a detail that are shortened to fit.
-    Chip,
-    /// Both ends of a broken reference: two lines, each of a label and a value.
-    Callout,
-    /// The label of the edge beside it.
-    Label,
-    /// A card of the application map.
-    App(Face),
 }
 
 /// Health, best first.

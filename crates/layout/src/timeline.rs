@@ -13,11 +13,10 @@ use porthole_model::part::PartId;
 use porthole_session::report::Report;
 
 use crate::canvas::{Canvas, MARGIN};
-use crate::card::Card;
 use crate::geometry::Rect;
 use crate::health::Ranked;
 use crate::request::LayoutRequest;
-use crate::scene::{Caption, Fineness, Scene, Shape};
+use crate::scene::{Caption, Content, Fineness, Part, Scene};
 use crate::timeline::axis::{Axis, DAY, WIDTH};
 use crate::timeline::lanes::Lane;
 
@@ -51,15 +50,15 @@ pub(crate) fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let first_lane = top + TICK_WORDS + GAP;
     let bottom = first_lane + lanes.iter().map(|it| it.height(&axis, end) + GAP).sum::<f32>();
 
-    let legend = Card::new(time("axis"), vec![Caption::Name(String::new()), Caption::TimeAxis { uneven: axis.uneven, clock }]);
-    canvas.add(None, Rect { x: MARGIN, y: MARGIN, w: NAMES + PAD + WIDTH, h: LINE - 2.0 }, Shape::Section, &legend);
+    let legend = Content::Section { title: Caption::Name(String::new()), remark: Some(Caption::TimeAxis { uneven: axis.uneven, clock }) };
+    canvas.add(None, Rect { x: MARGIN, y: MARGIN, w: NAMES + PAD + WIDTH, h: LINE - 2.0 }, Part::new(time("axis"), legend));
     let mut at = first_lane;
     let mut places = Vec::new();
     let ranked = Ranked::among(report, &|_| true);
     for lane in &lanes {
         let height = lane.height(&axis, end);
         let rect = Rect { x: MARGIN, y: at, w: NAMES + 2.0 * PAD + WIDTH, h: height };
-        places.push(canvas.add(None, rect, Shape::Lane, &lane.card(&ranked)));
+        places.push(canvas.add(None, rect, lane.part(&ranked)));
         at += height + GAP;
     }
     ticks(&mut canvas, &axis, clock.then_some(end), (top, bottom));
@@ -70,8 +69,8 @@ pub(crate) fn layout(report: &Report, request: &LayoutRequest) -> Scene {
         draw(&mut canvas, lane, place, &axis, end);
     }
     if more > 0 {
-        let card = Card::new(time("more"), vec![Caption::More(more)]);
-        canvas.add(None, Rect { x: MARGIN + 10.0, y: bottom + 4.0, w: NAMES, h: LINE }, Shape::Section, &card);
+        let rest = Part::section(time("more"), Caption::More(more));
+        canvas.add(None, Rect { x: MARGIN + 10.0, y: bottom + 4.0, w: NAMES, h: LINE }, rest);
     }
     canvas.finish()
 }
@@ -80,22 +79,21 @@ fn draw(canvas: &mut Canvas, lane: &Lane, place: usize, axis: &Axis, end: Stamp)
     let Some(rect) = canvas.part(place).map(|it| it.rect) else { return };
     for mark in marks::marks(lane, axis, end) {
         let at = Rect { x: LEFT + mark.x - marks::SIZE / 2.0, y: rect.y + mark.y(), w: mark.w + marks::SIZE, h: marks::SIZE };
-        canvas.add(Some(place), at, Shape::Mark, &mark.card);
+        canvas.add(Some(place), at, mark.part);
     }
 }
 
 /// Lines across the lanes, labelled with how long ago that was, and with the time if it is known.
 fn ticks(canvas: &mut Canvas, axis: &Axis, end: Option<Stamp>, (top, bottom): (f32, f32)) {
     for ago in &axis.ticks {
-        let mut captions = vec![Caption::Ago(*ago)];
         let fineness = match ago {
             _ if *ago >= DAY => Fineness::Day,
             _ if axis.fine => Fineness::Second,
             _ => Fineness::Minute,
         };
-        captions.extend(end.map(|end| Caption::Clock(Stamp(end.0 - ago), fineness)));
+        let clock = end.map(|end| Caption::Clock(Stamp(end.0 - ago), fineness));
         let rect = Rect { x: LEFT + axis.x(*ago) - TICK, y: top, w: 2.0 * TICK, h: bottom - top };
-        canvas.add(None, rect, Shape::Tick, &Card::new(time(&ago.to_string()), captions));
+        canvas.add(None, rect, Part::new(time(&ago.to_string()), Content::Tick { label: Caption::Ago(*ago), clock }));
     }
 }
 

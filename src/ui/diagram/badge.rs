@@ -5,7 +5,7 @@ use porthole_export::picture::mark::Mark;
 use porthole_export::svg::shapes::{rect, text_at};
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::ems;
-use porthole_layout::scene::{Part, Shape};
+use porthole_layout::scene::{Content, Part};
 use yew::{Html, html};
 
 use crate::ui::diagram::nodes::nodes;
@@ -19,8 +19,8 @@ pub(crate) fn mark(part: &Part, mark: &Mark, lang: Lang) -> Html {
     let words = mark.label(lang);
     let w = ems(&words) * SIZE + 16.0;
     // Chips are close together, so their badges sit just inside the top edge.
-    let edge = match part.shape {
-        Shape::Chip | Shape::Band | Shape::App(_) => part.rect.y + 1.0,
+    let edge = match part.content {
+        Content::Chip(_) | Content::Band(_) | Content::Card(..) => part.rect.y + 1.0,
         _ if mark.low => part.rect.bottom(),
         _ => part.rect.y,
     };

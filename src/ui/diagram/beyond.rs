@@ -1,6 +1,6 @@
 //! Finds the faults outside the viewport: their number on each side, and the nearest one.
 
-use porthole_layout::scene::{Health, Part, Scene, Shape};
+use porthole_layout::scene::{Content, Health, Part, Scene};
 
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::steer::Direction;
@@ -35,7 +35,9 @@ pub(crate) fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
 
 /// Whether a part counts as a fault. Areas do not, because their health only reflects the parts inside them.
 pub(crate) fn is_fault(part: &Part) -> bool {
-    part.health == Health::Broken && part.focusable && !matches!(part.shape, Shape::Band | Shape::Section | Shape::Lane)
+    part.health == Health::Broken
+        && part.focusable
+        && !matches!(part.content, Content::Band(_) | Content::Section { .. } | Content::Lane { .. })
 }
 
 /// The side on which the part is furthest outside the viewport, and the distance.
@@ -55,8 +57,8 @@ fn outside(part: &Part, camera: Camera) -> (Direction, f32) {
 #[cfg(test)]
 mod tests {
     use porthole_layout::canvas::Canvas;
-    use porthole_layout::card::Card;
     use porthole_layout::geometry::{Point, Rect, Size};
+    use porthole_layout::scene::Texts;
     use porthole_model::part::PartId;
 
     use super::*;
@@ -74,8 +76,8 @@ mod tests {
         .into_iter()
         .enumerate()
         {
-            let card = Card { health, ..Card::new(PartId::Node(i.to_string()), Vec::new()) };
-            canvas.add(None, Rect { x, y, w: 20.0, h: 20.0 }, Shape::Card, &card);
+            let card = Part { health, ..Part::new(PartId::Node(i.to_string()), Content::Note(Texts::default())) };
+            canvas.add(None, Rect { x, y, w: 20.0, h: 20.0 }, card);
         }
         let camera = Camera { corner: Point::default(), scale: 1.0, window: Size { w: 200.0, h: 200.0 } };
         let found = beyond(&canvas.finish(), camera);

@@ -1,7 +1,7 @@
 //! The initial camera and keyboard position for a scene.
 
 use porthole_layout::geometry::{Point, Rect, Size};
-use porthole_layout::scene::{Drawn, Health, Scene, Shape};
+use porthole_layout::scene::{Content, Drawn, Health, Scene};
 use porthole_model::part::PartId;
 
 use crate::ui::diagram::beyond::is_fault;
@@ -38,7 +38,9 @@ pub(crate) fn is_large(scene: &Scene) -> bool {
 /// The initial camera. A fitted scene takes the width of the viewport, as a timeline does if it stays readable.
 /// A large scene is shown whole.
 pub(crate) fn first_camera(scene: &Scene, window: Size) -> Camera {
-    if scene.is_fitted() || scene.parts.iter().any(|part| part.shape == Shape::Lane) && window.w >= MIN_TIMELINE_SCALE * scene.size.w {
+    if scene.is_fitted()
+        || scene.parts.iter().any(|part| matches!(part.content, Content::Lane { .. })) && window.w >= MIN_TIMELINE_SCALE * scene.size.w
+    {
         return Camera { corner: Point::default(), scale: window.w / scene.size.w, window };
     }
     Camera::start(scene.size, window, (!is_large(scene)).then(|| first_sight(scene)))

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use porthole_layout::scene::Shape;
+use porthole_layout::scene::Content;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
@@ -38,7 +38,7 @@ impl Keys {
             self.on_move.emit(which);
         } else if key == "Enter" || key == " " {
             let part = self.scene.parts.get(self.active);
-            let can_open = part.filter(|part| matches!(part.shape, Shape::Chip | Shape::Band | Shape::App(_)));
+            let can_open = part.filter(|part| matches!(part.content, Content::Chip(_) | Content::Band(_) | Content::Card(..)));
             self.entered.replace(can_open.map(|part| part.id.clone()));
             match part.filter(|part| key == "Enter" && !part.is_fold()) {
                 Some(part) => self.on_enter.emit(part.id.clone()),

@@ -5,7 +5,7 @@
 use porthole_base::i18n::Lang;
 use porthole_base::text;
 use porthole_export::svg::labels::label;
-use porthole_layout::scene::{Health, Scene, Shape};
+use porthole_layout::scene::{Content, Health, Part, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -39,9 +39,9 @@ pub(crate) fn mirror(scene: &Scene, lang: Lang, active: usize, on_pick: &Callbac
 }
 
 fn rows(scene: &Scene) -> Vec<(usize, u8)> {
-    let group = |shape: Shape| matches!(shape, Shape::Band | Shape::Lane);
+    let group = |part: &Part| matches!(part.content, Content::Band(_) | Content::Lane { .. });
     let focusable = scene.parts.iter().enumerate().filter(|(_, part)| part.focusable);
-    let wanted = focusable.filter(|(_, part)| group(part.shape) || part.health >= Health::Look);
+    let wanted = focusable.filter(|(_, part)| group(part) || part.health >= Health::Look);
     wanted.map(|(at, part)| (at, if part.parent.is_some() { 2 } else { 1 })).take(MAX_ROWS).collect()
 }
 

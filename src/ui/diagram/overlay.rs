@@ -4,7 +4,7 @@ use porthole_base::i18n::Lang;
 use porthole_base::phrase;
 use porthole_base::visible::reveal_for_page;
 use porthole_explain::purpose::purpose;
-use porthole_export::captions::caption_text;
+use porthole_export::captions::title_text;
 use porthole_export::edge_purposes::line;
 use porthole_export::picture::chain::{RADIUS, Step, arrows, number, numbers};
 use porthole_export::picture::locate::Located;
@@ -12,7 +12,7 @@ use porthole_export::svg::decimal::tenths;
 use porthole_export::svg::labels::{health, label};
 use porthole_export::svg::shapes::{circle, n, path, text_at};
 use porthole_layout::geometry::{Point, Rect};
-use porthole_layout::scene::{Part, Scene, Shape};
+use porthole_layout::scene::{Content, Part, Scene};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use yew::prelude::*;
@@ -77,10 +77,10 @@ pub(super) fn tooltip_place(rect: Rect, camera: Camera) -> Point {
 
 /// Pins the names of timeline lanes to the left edge once they have scrolled out of view.
 pub(crate) fn lane_names(scene: &Scene, camera: Camera, lang: Lang) -> Html {
-    let hidden = |it: &&Part| it.shape == Shape::Lane && it.rect.x + NAME_END < camera.corner.x && camera.sees(it.rect);
+    let hidden = |it: &&Part| matches!(it.content, Content::Lane { .. }) && it.rect.x + NAME_END < camera.corner.x && camera.sees(it.rect);
     let name = |it: &Part| {
         let top = (it.rect.y - camera.corner.y) * camera.scale;
-        html! { <span class="dg-stuck" style={format!("top:{}px", tenths(top))}>{ it.captions.first().map(|caption| caption_text(caption, lang)) }</span> }
+        html! { <span class="dg-stuck" style={format!("top:{}px", tenths(top))}>{ title_text(it, lang) }</span> }
     };
     html! { <div aria-hidden="true">{ for scene.parts.iter().filter(hidden).map(name) }</div> }
 }
@@ -150,7 +150,7 @@ pub(crate) fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &C
         let on_pick = on_pick.clone();
         html! {
             <button type="button" class="dg-named" style={format!("left:{}px;top:{}px", tenths(left), tenths(top))}
-                onclick={Callback::from(move |_: MouseEvent| on_pick.emit(at))}>{ it.captions.first().map(|caption| caption_text(caption, lang)) }</button>
+                onclick={Callback::from(move |_: MouseEvent| on_pick.emit(at))}>{ title_text(it, lang) }</button>
         }
     };
     html! { { for scene.parts.iter().enumerate().filter(broken).take(MAX_NAMED_NODES).map(name) } }

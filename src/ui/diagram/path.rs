@@ -63,9 +63,8 @@ fn is_inside(scene: &Scene, mut at: usize, outer: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use porthole_layout::canvas::Canvas;
-    use porthole_layout::card::Card;
     use porthole_layout::geometry::Rect;
-    use porthole_layout::scene::{Edge, Health, Shape};
+    use porthole_layout::scene::{Content, Edge, Health, Part, Texts};
 
     use super::*;
 
@@ -74,9 +73,9 @@ mod tests {
         let id = |name: &str| PartId::Product(name.to_owned());
         let mut canvas = Canvas::default();
         let rect = Rect { x: 0.0, y: 0.0, w: 9.0, h: 9.0 };
-        let group = canvas.add(None, rect, Shape::Band, &Card::new(id("group"), Vec::new()));
+        let group = canvas.add(None, rect, Part::new(id("group"), Content::Band(None)));
         for name in ["a", "b", "c", "d", "e"] {
-            canvas.add((name == "b").then_some(group), rect, Shape::Card, &Card::new(id(name), Vec::new()));
+            canvas.add((name == "b").then_some(group), rect, Part::new(id(name), Content::Note(Texts::default())));
         }
         for (from, to) in [("a", "b"), ("b", "c"), ("d", "b"), ("d", "e")] {
             canvas.connect(Edge { from: id(from), to: id(to), points: Vec::new(), health: Health::Ok, label: None, purpose: None });

@@ -5,14 +5,13 @@ use porthole_explain::purpose::purpose;
 use porthole_export::picture::locate::Located;
 use porthole_export::svg::edge::edge_in;
 use porthole_export::svg::labels::label;
-use porthole_export::svg::parts::is_ground;
 use porthole_export::svg::parts::{content, part_classes};
 use porthole_export::svg::shapes::{grown, rect};
 use porthole_export::svg::tree::Svg;
 use porthole_layout::diagram::arrivals::is_arrival;
 use porthole_layout::diagram::connections;
 use porthole_layout::geometry::Rect;
-use porthole_layout::scene::{Edge, Format, Part, Shape};
+use porthole_layout::scene::{Content, Edge, Format, Part};
 use yew::prelude::*;
 
 use crate::ui::diagram::badge;
@@ -53,7 +52,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
     let selected_card = props
         .selected
         .map(|it| it.part)
-        .filter(|at| scene.parts.get(*at).is_some_and(|it| matches!(it.shape, Shape::App(face) if face.format == Format::Card)));
+        .filter(|at| scene.parts.get(*at).is_some_and(|it| it.face().is_some_and(|face| face.format == Format::Card)));
     let touches =
         selected_card.filter(|_| !props.emphasis.searched && simulated.is_none()).map(|at| (touched(scene, at), lines(scene, at)));
     // A card without arrows has no neighbours to bring out.
@@ -72,7 +71,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
     let lifted = touches.as_ref().map_or_else(|| props.emphasis.lifted(scene), |(parts, _)| parts.clone());
     // Highlight the path of the hovered part, or else of the selected one.
     let path = hovered
-        .filter(|at| scene.parts.get(*at).is_some_and(|part| part.shape != Shape::Band))
+        .filter(|at| scene.parts.get(*at).is_some_and(|part| !part.is_band()))
         .or(props.selected.map(|it| it.part))
         .filter(|_| overlay.edges.is_empty())
         .map_or_else(Vec::new, |part| lines(scene, part));
@@ -109,8 +108,8 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         }
         // Voice control users say the visible text, so the accessible name starts with it even if it is truncated.
         let written = written(&inner);
-        let is_terse = part.is_tile() || matches!(part.shape, Shape::App(_));
-        let name = if (scene.is_fitted() || part.shape == Shape::Mark) && written.contains('…')
+        let is_terse = part.is_tile() || part.is_card();
+        let name = if (scene.is_fitted() || matches!(part.content, Content::Mark(_))) && written.contains('…')
             || is_terse && !words.starts_with(written.trim())
         {
             format!("{}, {words}", written.trim())
@@ -128,15 +127,15 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
                 onpointerenter={Callback::from(move |_: PointerEvent| enter.set(Some(i)))}
                 onpointerleave={Callback::from(move |_: PointerEvent| leave.set(None))}>
                 // The other parts have the diagram's own tooltip.
-                if is_ground(part.shape) { <title>{ words }</title> }
+                if part.is_ground() { <title>{ words }</title> }
                 { nodes(inner) }
                 { ring(part, located) }
             </g>
         }
     };
     let present = scene.parts.iter().enumerate().filter(|(_, it)| !props.emphasis.marks.is_ahead(it));
-    let groups = present.clone().filter(|(_, it)| is_ground(it.shape));
-    let cards = present.filter(|(_, it)| !is_ground(it.shape));
+    let groups = present.clone().filter(|(_, it)| it.is_ground());
+    let cards = present.filter(|(_, it)| !it.is_ground());
     html! {
         <>
             { for groups.map(|(i, part)| draw(i, part)) }
@@ -166,9 +165,9 @@ fn written(svg: &Svg) -> String {
 
 /// The selection ring, and a focus ring that the style sheet shows when needed.
 fn ring(part: &Part, selected: Option<Located>) -> Html {
-    let (radius, by) = match part.shape {
-        Shape::Gauge { .. } => (part.rect.h / 2.0 + 4.0, 4.0),
-        Shape::Chip | Shape::Band | Shape::App(_) => (10.0, 2.0),
+    let (radius, by) = match part.content {
+        Content::Gauge(_) => (part.rect.h / 2.0 + 4.0, 4.0),
+        Content::Chip(_) | Content::Band(_) | Content::Card(..) => (10.0, 2.0),
         _ => (13.0, 4.0),
     };
     let at: Rect = grown(part.rect, by);

@@ -7,7 +7,7 @@ use porthole_base::strings::truncate;
 use porthole_export::captions::caption_text;
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::ems;
-use porthole_layout::scene::{Part, Scene, Shape};
+use porthole_layout::scene::{Content, Part, Scene};
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
@@ -100,7 +100,7 @@ impl Pixels<'_> {
         let seen = self.scene.parts.iter().enumerate().filter(|(_, part)| self.camera.sees(part.rect));
         for (_, part) in seen.filter(|(at, _)| self.lifted.get(*at) != Some(&false)) {
             let r = self.on_page(part.rect);
-            if part.shape == Shape::Section && r.w > 60.0 {
+            if matches!(part.content, Content::Section { .. }) && r.w > 60.0 {
                 context.set_fill_style_str(color);
                 context.set_font("700 12.5px system-ui, sans-serif");
                 // The heading stays visible when its area scrolls out to the left.
@@ -127,7 +127,7 @@ impl Pixels<'_> {
     }
 
     fn title(&self, part: &Part) -> String {
-        part.captions.iter().take(2).map(|it| caption_text(it, self.lang)).collect::<Vec<_>>().join("  ")
+        part.captions().iter().map(|it| caption_text(it, self.lang)).collect::<Vec<_>>().join("  ")
     }
 }
 

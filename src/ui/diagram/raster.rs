@@ -3,7 +3,7 @@
 //! For 150,000 squares, this is about ten times as fast as one canvas call per square.
 
 use porthole_layout::geometry::{Point, Rect};
-use porthole_layout::scene::{Cells, Drawn, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Cells, Content, Drawn, Health, Part, Scene};
 
 use crate::ui::diagram::camera::Camera;
 
@@ -151,9 +151,9 @@ impl Brush<'_> {
     fn part(&mut self, part: &Part, dim: bool) {
         let at = self.px(part.rect);
         let faded = |color: Color| if dim { mixed(color, self.palette.ground, 0.65) } else { color };
-        let (fill, mut line) = match part.shape {
-            Shape::Lane => self.palette.area,
-            Shape::Meter { permille } => {
+        let (fill, mut line) = match part.content {
+            Content::Lane { .. } => self.palette.area,
+            Content::Meter { permille, .. } => {
                 let filled = Rect { w: part.rect.w * (permille.min(1000) as f32 / 1000.0), ..part.rect };
                 let (area, bar) = (faded(self.palette.area.1), faded(self.palette.color_of(part.health)));
                 self.out.fill(at, area);
@@ -161,8 +161,8 @@ impl Brush<'_> {
                 self.out.fill(filled, bar);
                 return;
             }
-            Shape::Mark => (self.palette.color_of(part.health), self.palette.color_of(part.health)),
-            Shape::Section | Shape::Tick => return,
+            Content::Mark(_) => (self.palette.color_of(part.health), self.palette.color_of(part.health)),
+            Content::Section { .. } | Content::Tick { .. } => return,
             _ => self.palette.card,
         };
         if part.health >= Health::Look {
@@ -282,6 +282,7 @@ pub(crate) fn part_at(scene: &Scene, point: Point) -> Option<(usize, Option<usiz
 #[cfg(test)]
 mod tests {
     use porthole_layout::geometry::Size;
+    use porthole_layout::scene::Texts;
     use porthole_model::object_ref::ObjectRef;
     use porthole_model::part::PartId;
 
@@ -302,18 +303,7 @@ mod tests {
         let of = (0..count).map(|i| (ObjectRef::pod(None, format!("p{i}")), if i == 3 { Health::Broken } else { Health::Ok })).collect();
         let cells = Cells { at: Point { x: 10.0, y: 10.0 }, columns: 10, pitch, of };
         let rect = Rect { x: 5.0, y: 5.0, w: 10.0 * pitch + 10.0, h: cells.height() + 10.0 };
-        let part = Part {
-            id: PartId::Node("n".to_owned()),
-            parent: None,
-            rect,
-            shape: Shape::Card,
-            health: Health::Ok,
-            presence: Drawn::Seen,
-            captions: Vec::new(),
-            objects: Vec::new(),
-            focusable: true,
-            cells: Some(cells),
-        };
+        let part = Part { rect, cells: Some(cells), ..Part::new(PartId::Node("n".to_owned()), Content::Note(Texts::default())) };
         Scene { size: Size { w: rect.right() + 5.0, h: rect.bottom() + 5.0 }, parts: vec![part], edges: Vec::new() }
     }
 

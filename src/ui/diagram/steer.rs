@@ -1,7 +1,7 @@
 //! Arrow-key navigation: finds the nearest part in a direction.
 
 use porthole_layout::geometry::Point;
-use porthole_layout::scene::{Part, Scene, Shape};
+use porthole_layout::scene::{Content, Part, Scene};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Direction {
@@ -45,8 +45,8 @@ pub(crate) fn next_in_direction(scene: &Scene, from: usize, direction: Direction
 /// The point from which distances are measured: the heading of an area, or the centre of any other part.
 fn anchor(part: &Part) -> Point {
     let center = part.rect.center();
-    match part.shape {
-        Shape::Band => Point { x: center.x, y: part.rect.y + 20.0 },
+    match part.content {
+        Content::Band(_) => Point { x: center.x, y: part.rect.y + 20.0 },
         _ => center,
     }
 }

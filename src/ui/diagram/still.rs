@@ -6,7 +6,7 @@ use porthole_export::picture::changes::Marks;
 use porthole_export::svg::decimal::tenths;
 use porthole_export::svg::edge::edge_in;
 use porthole_export::svg::labels::label;
-use porthole_export::svg::parts::{content, is_ground, part_classes};
+use porthole_export::svg::parts::{content, part_classes};
 use porthole_export::svg::shapes::hatch;
 use porthole_export::svg::tree::Svg;
 use porthole_layout::scene::{Edge, Part, Scene};
@@ -64,9 +64,9 @@ pub(crate) fn still_with(
     html! {
         <svg class="dg-still dg-words" viewBox={view} role={if selection.is_some() { "group" } else { "img" }} aria-label={text!("Cluster diagram", "集群图").get(lang)}>
             { nodes(hatch()) }
-            { for shown.iter().filter(|(it, _)| is_ground(it.shape)).map(draw) }
+            { for shown.iter().filter(|(it, _)| it.is_ground()).map(draw) }
             { for edges.map(|it| nodes(edge_in(scene, it, "", lang))) }
-            { for shown.iter().filter(|(it, _)| !is_ground(it.shape)).map(draw) }
+            { for shown.iter().filter(|(it, _)| !it.is_ground()).map(draw) }
             { for shown.iter().filter_map(|(part, _)| Some(badge::mark(part, &marks.mark_of(part)?, lang))) }
         </svg>
     }

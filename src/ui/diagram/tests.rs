@@ -11,7 +11,7 @@ use porthole_layout::edge_purpose::EdgePurpose;
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::{caption_ems, ems, quorum_ems, wrap};
 use porthole_layout::request::Grouping;
-use porthole_layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Drawn, Fineness, Gauge, Health, Part, Scene, Texts};
 use porthole_model::moment::MomentKind;
 use porthole_model::part::{PartId, Section};
 
@@ -58,8 +58,6 @@ fn samples() -> Vec<Caption> {
         Caption::Clock(Stamp(1_763_600_000), Fineness::Minute),
         Caption::Clock(Stamp(1_763_600_000), Fineness::Second),
         Caption::FirstSign { headline: Phrase { en: "etcd is missing on cp-3".into(), zh: "cp-3 上缺少 etcd".into() }, before: true },
-        Caption::Fold(true),
-        Caption::Fold(false),
         Caption::NamespaceNotTold,
         Caption::Workloads(1),
         Caption::Workloads(1_234),
@@ -138,30 +136,27 @@ fn both_languages_break_into_lines() {
 
 /// Three nodes side by side with three cards each, and a gauge across them.
 fn scene() -> Scene {
-    let part = |id: &str, parent: Option<usize>, rect: (f32, f32, f32, f32), shape: Shape| Part {
-        id: PartId::Product(id.to_owned()),
+    let texts = |id: &str| Texts::with_details(Caption::Product(id.to_owned()), [Caption::ExpectedAbsent]);
+    let part = |id: &str, parent: Option<usize>, rect: (f32, f32, f32, f32), content: Content| Part {
         parent,
         rect: Rect { x: rect.0, y: rect.1, w: rect.2, h: rect.3 },
-        shape,
         health: Health::Broken,
         presence: Drawn::Absent,
-        captions: vec![Caption::Product(id.to_owned()), Caption::ExpectedAbsent],
-        objects: Vec::new(),
-        focusable: true,
-        cells: None,
+        ..Part::new(PartId::Product(id.to_owned()), content)
     };
-    let mut parts = vec![part("top", None, (200.0, 0.0, 80.0, 40.0), Shape::Endpoint)];
+    let mut parts = vec![part("top", None, (200.0, 0.0, 80.0, 40.0), Content::Endpoint { is_balanced: false, address: None })];
     for column in 0..3 {
         let x = column as f32 * 150.0;
         let group = parts.len();
-        let mut node = part("", None, (x, 60.0, 130.0, 300.0), Shape::Band);
+        let mut node = part("", None, (x, 60.0, 130.0, 300.0), Content::Band(Some(texts(""))));
         node.id = PartId::Node(format!("n{column}"));
         parts.push(node);
         for (row, y) in [100.0, 150.0, 250.0].into_iter().enumerate() {
-            parts.push(part(&format!("c{column}{row}"), Some(group), (x + 10.0, y, 110.0, 36.0), Shape::Card));
+            let id = format!("c{column}{row}");
+            parts.push(part(&id, Some(group), (x + 10.0, y, 110.0, 36.0), Content::Note(texts(&id))));
         }
     }
-    parts.push(part("gauge", None, (10.0, 200.0, 400.0, 40.0), Shape::Gauge { members: 3, alive: 2, needed: 2 }));
+    parts.push(part("gauge", None, (10.0, 200.0, 400.0, 40.0), Content::Gauge(Gauge { members: 3, alive: 2, needed: 2, warning: None })));
     Scene { parts, ..Scene::default() }
 }
 

@@ -7,7 +7,6 @@ use porthole_export::picture::chain::places;
 use porthole_export::picture::locate::{Located, locate};
 use porthole_export::svg::decimal::tenths;
 use porthole_export::svg::labels::label;
-use porthole_export::svg::parts::is_ground;
 use porthole_export::svg::shapes::hatch;
 use porthole_layout::geometry::Point;
 use porthole_model::part::PartId;
@@ -169,7 +168,7 @@ pub(crate) fn View(props: &ViewProps) -> Html {
             let Some(now) = *latest.borrow() else { return };
             let point = now.to_scene(at);
             let on = part_at(&scene, point);
-            let free = on.and_then(|(part, _)| scene.parts.get(part)).is_none_or(|it| is_ground(it.shape));
+            let free = on.and_then(|(part, _)| scene.parts.get(part)).is_none_or(|it| it.is_ground());
             let under = line_at(&scene, point, 6.0 / now.scale).filter(|_| free).map(PointerTarget::Line);
             let part = on.map(|(part, cell)| Located { part, cell });
             // A tap opens the inspector, which says all that the tooltip of a card would.
@@ -230,7 +229,7 @@ pub(crate) fn View(props: &ViewProps) -> Html {
                 return on_enter.emit(first);
             }
             let point = canvas.cast::<Element>().zip(*latest.borrow()).map(|(canvas, now)| now.to_scene(pixel(&canvas, &event)));
-            let is_free = index.and_then(|at| scene.parts.get(at)).is_none_or(|it| is_ground(it.shape));
+            let is_free = index.and_then(|at| scene.parts.get(at)).is_none_or(|it| it.is_ground());
             let arrow = point.filter(|_| is_free).and_then(|point| scene.edges.get(line_at(&scene, point, 6.0)?)?.proof());
             if let Some(proof) = arrow {
                 clicked.take();

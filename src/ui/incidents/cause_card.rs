@@ -3,7 +3,7 @@
 use porthole_export::picture::changes::Marks;
 use porthole_layout::canvas::Canvas;
 use porthole_layout::geometry::{Point, Size};
-use porthole_layout::scene::{Scene, Shape};
+use porthole_layout::scene::{Content, Scene};
 use yew::prelude::*;
 
 use crate::ui::context::App;
@@ -24,7 +24,7 @@ pub(super) fn cause_card(app: &App) -> Html {
 
 /// The card that has the large words, with its callout.
 fn only_cause(scene: &Scene) -> Option<Scene> {
-    let at = scene.parts.iter().position(|part| part.reason().is_some() && matches!(part.shape, Shape::App(_) | Shape::Chip))?;
+    let at = scene.parts.iter().position(|part| part.reason().is_some() && matches!(part.content, Content::Card(..) | Content::Chip(_)))?;
     let card = scene.parts.get(at)?;
     let mut parts = vec![card.clone()];
     parts.extend(scene.parts.iter().filter(|part| part.parent == Some(at)).cloned());

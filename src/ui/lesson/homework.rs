@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use porthole_base::phrase;
-use porthole_layout::scene::{Caption, Drawn, Health, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Drawn, Health, Scene, Texts};
 use porthole_model::part::PartId;
 use porthole_model::products::product;
 use porthole_teach::lesson::Question;
@@ -155,7 +155,7 @@ impl AppState {
 
 /// The choice that a chip represents without sharing its id: the only choice among a workload's pods, or the enclosing node.
 fn choice_drawn_as(question: &Question, scene: &Scene, id: &PartId) -> Option<usize> {
-    let part = scene.parts.iter().find(|it| it.id == *id && matches!(it.shape, Shape::Chip | Shape::App(_)))?;
+    let part = scene.parts.iter().find(|it| it.id == *id && matches!(it.content, Content::Chip(_) | Content::Card(..)))?;
     let mut held = part.objects.iter().filter_map(|it| question.choice_of(&PartId::Pod(it.clone())));
     match held.next() {
         Some(first) => held.all(|it| it == first).then_some(first),
@@ -171,16 +171,15 @@ pub(crate) fn without_states(scene: &Scene) -> Rc<Scene> {
         // A missing part must not stand out, and must not be drawn as present. So the picture leaves all of the control plane open.
         let is_of_control_plane = part.product().and_then(product).is_some_and(|product| product.role.is_control_plane());
         let is_open = part.presence == Drawn::Absent || part.presence == Drawn::Seen && is_of_control_plane;
-        // A gauge is drawn from its numbers.
-        if let Shape::Gauge { .. } = part.shape {
-            part.shape = Shape::Card;
-            part.captions = vec![Caption::Words(phrase!("etcd quorum", "etcd 法定人数"))];
+        match part.content {
+            // A gauge is drawn from its numbers.
+            Content::Gauge(_) => part.content = Content::Note(Texts::new(Caption::Words(phrase!("etcd quorum", "etcd 法定人数")))),
+            Content::Label(_) | Content::Callout(_) => part.content = Content::Hidden,
+            _ => part.content.keep_only_name(),
         }
-        // The first caption is the name, but labels and callouts contain nothing except states.
-        part.captions.truncate(usize::from(!matches!(part.shape, Shape::Label | Shape::Callout)));
         if is_open {
             part.presence = Drawn::NotShown;
-            part.captions.push(Caption::Words(phrase!("is it running?", "在运行吗？")));
+            part.add_details([Caption::Words(phrase!("is it running?", "在运行吗？"))]);
         }
         for (_, health) in part.cells.iter_mut().flat_map(|it| &mut it.of) {
             *health = Health::Unknown;

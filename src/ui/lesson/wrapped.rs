@@ -3,7 +3,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::width::is_wide;
-use porthole_export::captions::caption_text;
+use porthole_export::captions::{caption_text, remark_texts};
 use porthole_export::svg::chip::{INDENT, fit, fit_name, fitting};
 use porthole_export::svg::parts;
 use porthole_export::svg::shapes::text;
@@ -11,7 +11,7 @@ use porthole_export::svg::tree::{Svg, svg};
 use porthole_layout::diagram::chips::{HIGH, SMALL, heading_rect};
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::{BOLD, ems};
-use porthole_layout::scene::{Caption, Drawn, Part, Scene, Shape};
+use porthole_layout::scene::{Content, Drawn, Part, Scene, Texts};
 use porthole_model::part::PartId;
 
 /// The distance between two baselines.
@@ -26,7 +26,9 @@ pub(crate) fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
         return parts::content(scene, part, lang);
     };
     let mut frame = part.clone();
-    frame.captions.retain(|it| matches!(it, Caption::Fold(_)));
+    if let Some(texts) = frame.content.texts_mut() {
+        *texts = Texts { fold: texts.fold, ..Texts::default() };
+    }
     let top = area.center().y - (lines.len() as f32 - 1.0) * PITCH / 2.0 + 4.5;
     let lines = lines.into_iter().enumerate().map(|(at, (class, words))| text(class, area.x, top + at as f32 * PITCH, words));
     svg![parts::content(scene, &frame, lang), lines.collect::<Svg>()]
@@ -35,13 +37,13 @@ pub(crate) fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
 /// The room for text beside the icon of a chip or a node; `None` for other parts.
 fn text_area(part: &Part) -> Option<Rect> {
     let r = part.rect;
-    match part.shape {
-        Shape::Chip if part.cells.is_none() && r.h > 2.0 * PITCH => {
-            let has_sign = part.presence == Drawn::Inferred || part.captions.iter().any(|it| matches!(it, Caption::Fold(_)));
+    match part.content {
+        Content::Chip(_) if part.cells.is_none() && r.h > 2.0 * PITCH => {
+            let has_sign = part.presence == Drawn::Inferred || part.is_fold();
             let margin = if has_sign { 22.0 } else { 6.0 };
             Some(Rect { x: r.x + INDENT, w: r.w - INDENT - margin, ..r })
         }
-        Shape::Band if matches!(part.id, PartId::Node(_)) => {
+        Content::Band(_) if matches!(part.id, PartId::Node(_)) => {
             let heading = heading_rect(part);
             Some(Rect { x: heading.x + 21.0, y: r.y, w: heading.w - 21.0, h: HIGH })
         }
@@ -51,10 +53,9 @@ fn text_area(part: &Part) -> Option<Rect> {
 
 /// The lines of a part; `None` if nothing has to be wrapped.
 fn wrapped_lines(part: &Part, area: Rect, lang: Lang) -> Option<Vec<Line>> {
-    let is_drawn = |it: &&Caption| !matches!(it, Caption::Fold(_) | Caption::PlacedByCounting);
-    let mut texts = part.captions.iter().filter(is_drawn).map(|it| caption_text(it, lang));
-    let title = texts.next()?;
-    let details: Vec<String> = if area.h >= HIGH { texts.collect() } else { Vec::new() };
+    let texts = part.texts()?;
+    let title = caption_text(&texts.name, lang);
+    let details = if area.h >= HIGH { remark_texts(texts, lang) } else { Vec::new() };
     let (class, size) = if part.id == PartId::NotShown { ("dg-detail", SMALL) } else { ("dg-title", BOLD) };
     let short = fit_name(&title, area.w, size);
     let title_fits = title.ends_with(short.as_str());

@@ -9,7 +9,7 @@ use porthole_explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, W
 use porthole_explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
 use porthole_export::captions::caption_text;
 use porthole_export::edge_purposes::node_of;
-use porthole_layout::scene::{Part, Shape};
+use porthole_layout::scene::Part;
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
@@ -169,14 +169,14 @@ fn entry_note(app: &App, entry: &Entry, note: &Note, seen: &Seen) -> Html {
 fn parts_in_cluster(app: &App, entry: &Entry) -> Html {
     // A class already shows the diagram beside the entry.
     let Some(analysis) = app.state.analysis.as_ref().filter(|_| app.state.class.is_none()) else { return Html::default() };
-    let lines = |part: &Part| part.captions.iter().map(|it| caption_text(it, app.lang())).collect::<Vec<_>>();
+    let lines = |part: &Part| part.captions().iter().map(|it| caption_text(it, app.lang())).collect::<Vec<_>>();
     let named = |line: &String| line.split('·').any(|it| it.trim().eq_ignore_ascii_case(entry.name.get(app.lang())));
     let is_it = |part: &Part| {
         let kind = part.objects.iter().any(|it| it.kind.name() == entry.name.en);
         kind || (part.id == PartId::Quorum && entry.id == "quorum") || lines(part).iter().any(named)
     };
     let mut parts: Vec<&Part> = analysis.scene.parts.iter().filter(|it| it.focusable && is_it(it)).collect();
-    let shown = app.state.answers.diagram.iter().flat_map(|(_, scene)| &scene.parts).filter(|part| matches!(part.shape, Shape::App(_)));
+    let shown = app.state.answers.diagram.iter().flat_map(|(_, scene)| &scene.parts).filter(|part| part.is_card());
     let further: Vec<&Part> = shown.filter(|part| part.focusable && is_it(part) && parts.iter().all(|known| known.id != part.id)).collect();
     parts.extend(further);
     if parts.is_empty() {
@@ -189,7 +189,7 @@ fn parts_in_cluster(app: &App, entry: &Entry) -> Html {
             sender.send(Msg::View(View::Architecture));
             sender.send(Msg::Select(Some(id.clone())));
         });
-        let node = node_of(&analysis.scene, part).filter(|_| !matches!(part.shape, Shape::App(_))).map(reveal_for_page);
+        let node = node_of(&analysis.scene, part).filter(|_| !part.is_card()).map(reveal_for_page);
         let label = lines(part).into_iter().chain(node).collect::<Vec<_>>().join(" · ");
         html! { <li><button type="button" class="link-button" title={app.t(strings::SHOW)} onclick={show}>{ state(app, Some(part.health)) }{ app.t(page::COLON) }{ label }</button></li> }
     };

@@ -2,7 +2,7 @@
 
 use porthole_base::kind::Kind;
 use porthole_layout::request::Picture;
-use porthole_layout::scene::{Caption, Scene};
+use porthole_layout::scene::{Caption, Part, Scene};
 use porthole_model::part::PartId;
 use yew::prelude::*;
 
@@ -98,13 +98,13 @@ fn picture(app: &App) -> Html {
 
 /// The commands that would provide the output that a scene reports as missing.
 fn lacks(scene: &Scene) -> Vec<&'static str> {
-    let command = |it: &Caption| match it {
+    let command = |it: Caption| match it {
         Caption::NotPasted(Kind::Node) => Some("kubectl get nodes -o wide"),
         Caption::NotPasted(Kind::Service) => Some("kubectl get services,endpoints,pods -A -o wide"),
         Caption::NotPasted(_) | Caption::OnlyNamespaces(_) => Some("kubectl get pods -A -o wide"),
         _ => None,
     };
-    scene.parts.iter().flat_map(|it| &it.captions).filter_map(command).collect()
+    scene.parts.iter().filter(|part| part.id == PartId::NotShown).flat_map(Part::captions).filter_map(command).collect()
 }
 
 /// Opens the level below a part, or explains a part that has none. A click has already unfolded a folded chip.

@@ -3,7 +3,7 @@
 use porthole_base::kind::Kind;
 use porthole_layout::diagram::level::Level;
 use porthole_layout::request::Picture;
-use porthole_layout::scene::{Part, Shape};
+use porthole_layout::scene::Part;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
@@ -29,7 +29,7 @@ impl AppState {
 
     /// Selects an object. If the architecture has folded it away, its namespace opens.
     pub(super) fn open_match(&mut self, object: ObjectRef) {
-        let shows = |it: &Part| it.objects.contains(&object) && (it.is(&object) || matches!(it.shape, Shape::App(_)));
+        let shows = |it: &Part| it.objects.contains(&object) && (it.is(&object) || it.is_card());
         let is_drawn = self.scene().is_some_and(|scene| scene.parts.iter().any(shows));
         if !is_drawn && self.picture() == Some(Picture::Architecture) {
             if object.kind == Kind::Node {

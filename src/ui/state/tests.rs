@@ -8,7 +8,7 @@ use porthole_base::span::{SourceId, Span};
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::{Finding, Proof, Severity};
 use porthole_diagnose::result::incident::Incident;
-use porthole_layout::scene::{Drawn, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Content, Part, Scene, Texts};
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse;
 use porthole_read::parse::correction::Correction;
@@ -35,8 +35,7 @@ pub(crate) fn with_inputs() -> AppState {
 
 fn part(id: PartId, objects: Vec<ObjectRef>) -> Part {
     let rect = porthole_layout::geometry::Rect::default();
-    let (shape, health, presence) = (Shape::Card, Health::Ok, Drawn::Seen);
-    Part { id, parent: None, rect, shape, health, presence, captions: Vec::new(), objects, focusable: true, cells: None }
+    Part { rect, objects, ..Part::new(id, Content::Note(Texts::default())) }
 }
 
 /// A result with one node in its scene and one source of three lines.

@@ -1,7 +1,7 @@
 //! Invariants of the edges in every diagram.
 
 use porthole_layout::geometry::{Point, Rect};
-use porthole_layout::scene::{Scene, Shape};
+use porthole_layout::scene::{Content, Scene};
 use porthole_model::part::PartId;
 
 /// The lines that break one of these rules.
@@ -16,11 +16,12 @@ pub fn line_faults(scene: &Scene) -> Vec<String> {
         for pair in edge.points.windows(2) {
             if pair[0].x != pair[1].x
                 && pair[0].y != pair[1].y
-                && !matches!(find(&edge.from).shape, Shape::App(face) if face.format == porthole_layout::scene::face::Format::Card)
+                && !find(&edge.from).face().is_some_and(|face| face.format == porthole_layout::scene::face::Format::Card)
             {
                 found.push(format!("{name} is slanted"));
             }
-            let cards = scene.parts.iter().filter(|it| !matches!(it.shape, Shape::Section | Shape::Band | Shape::Label));
+            let cards =
+                scene.parts.iter().filter(|it| !matches!(it.content, Content::Section { .. } | Content::Band(_) | Content::Label(_)));
             let crossed = cards.filter(|it| it.id != edge.from && it.id != edge.to && it.rect.overlaps(thin(pair[0], pair[1])));
             found.extend(crossed.map(|it| format!("{name} crosses {:?}", it.id)));
         }

@@ -1,7 +1,7 @@
 //! Invariants of the parts in a diagram.
 
 use porthole_layout::geometry::Rect;
-use porthole_layout::scene::{Scene, Shape};
+use porthole_layout::scene::Scene;
 
 use super::edges::line_faults;
 
@@ -16,7 +16,7 @@ pub fn check_diagram(scene: &Scene) -> Vec<String> {
         }
         for other in &scene.parts[at + 1..] {
             // Bands contain other parts, and the quorum and edge labels may overlap them.
-            let is_covered = (part.shape == Shape::Band) == (other.shape == Shape::Band) && other.parent != Some(at);
+            let is_covered = (part.is_band()) == (other.is_band()) && other.parent != Some(at);
             if part.id == other.id || is_covered && part.rect.overlaps(other.rect) {
                 found.push(format!("{:?} overlaps {:?}", part.id, other.id));
             }

@@ -23,9 +23,10 @@ pub fn print(scene: &Scene) -> String {
             at = scene.parts[i].parent;
         }
         let (r, objects) = (part.rect, part.objects.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "));
+        let fold = part.fold().map_or_default(|fold| format!(" {fold:?}"));
         let _ = writeln!(
             text,
-            "{}{:?} {:?} {:?} [{} {} {} {}] {:?} {objects}",
+            "{}{:?} {:?} {:?} [{} {} {} {}] {:?}{fold} {objects}",
             "  ".repeat(depth),
             part.id,
             part.health,
@@ -34,7 +35,7 @@ pub fn print(scene: &Scene) -> String {
             r.y,
             r.w,
             r.h,
-            part.captions
+            part.captions()
         );
         if let Some(cells) = part.cells.as_ref().filter(|it| !it.of.is_empty()) {
             let signs: String = cells.of.iter().map(|(_, health)| sign(*health)).collect();

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_layout::diagram::chips::heading_rect;
 use porthole_layout::geometry::{Point, Rect};
-use porthole_layout::scene::{Drawn, Format, Part, Scene, Shape};
+use porthole_layout::scene::{Content, Drawn, Format, Part, Scene};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
@@ -65,7 +65,7 @@ pub fn number(places: &[(usize, Located)], step: usize) -> Option<usize> {
 /// Whether a place has at most one number, as cards, chips and frames do.
 fn takes_one(scene: &Scene, place: Located) -> bool {
     let part = scene.parts.get(place.part).filter(|_| place.cell.is_none());
-    part.is_some_and(|it| matches!(it.shape, Shape::App(_) | Shape::Chip | Shape::Band))
+    part.is_some_and(|it| matches!(it.content, Content::Card(..) | Content::Chip(_) | Content::Band(_)))
 }
 
 /// The kubelet of the node at this place, if it is the cause. Every other kubelet is drawn as inferred.
@@ -78,9 +78,9 @@ fn kubelet_at_fault(scene: &Scene, place: Located) -> Option<Located> {
 /// Whether a number with its middle at this point of the scene would cover a part of a band's heading.
 fn covers_heading(scene: &Scene, x: f32, y: f32) -> bool {
     let number = Rect { x: x - RADIUS, y: y - RADIUS, w: 2.0 * RADIUS, h: 2.0 * RADIUS };
-    scene.parts.iter().any(|it| match it.shape {
-        Shape::Band => heading_rect(it).overlaps(number),
-        Shape::Section => it.rect.overlaps(number),
+    scene.parts.iter().any(|it| match it.content {
+        Content::Band(_) => heading_rect(it).overlaps(number),
+        Content::Section { .. } => it.rect.overlaps(number),
         _ => false,
     })
 }
@@ -98,8 +98,8 @@ pub fn numbers(scene: &Scene, places: &[(usize, Located)], corner: Point, scale:
     let mut taken: Vec<Point> = Vec::new();
     for (_, located) in places {
         let rect = located.rect(scene).unwrap_or_default();
-        let is_row = scene.parts.get(located.part).is_some_and(|part| matches!(part.shape, Shape::App(face) if face.format == Format::Row));
-        let is_band = scene.parts.get(located.part).is_some_and(|part| part.shape == Shape::Band);
+        let is_row = scene.parts.get(located.part).is_some_and(|part| part.face().is_some_and(|face| face.format == Format::Row));
+        let is_band = scene.parts.get(located.part).is_some_and(|part| part.is_band());
         let (x, y) = match located.cell {
             // A row has other rows above it, so the number replaces its icon.
             None if is_row => (rect.x + 14.0, rect.center().y),
@@ -146,10 +146,10 @@ pub fn closest<'a>(scene: &Scene, wanted: &[&'a ObjectRef]) -> BTreeMap<&'a Obje
         };
         for object in &it.objects {
             // Prefer the object's own part or card, then the chip of its workload, then its square, then any part that lists it.
-            let distance = match (it.shape, &it.id) {
+            let distance = match (&it.content, &it.id) {
                 _ if it.is(object) => 0,
-                (Shape::App(_), _) => 0,
-                (Shape::Chip, PartId::Pod(_) | PartId::Product(_)) => 1,
+                (Content::Card(..), _) => 0,
+                (Content::Chip(_), PartId::Pod(_) | PartId::Product(_)) => 1,
                 _ => 2 + it.objects.len(),
             };
             offer(object, distance, None);
@@ -164,8 +164,7 @@ pub fn closest<'a>(scene: &Scene, wanted: &[&'a ObjectRef]) -> BTreeMap<&'a Obje
 #[cfg(test)]
 mod tests {
     use porthole_layout::canvas::Canvas;
-    use porthole_layout::card::Card;
-    use porthole_layout::scene::{Cells, Health, Shape};
+    use porthole_layout::scene::{Cells, Content, Health, Texts};
 
     use super::*;
 
@@ -177,8 +176,8 @@ mod tests {
     fn scene() -> Scene {
         let mut canvas = Canvas::default();
         let rect = |x: f32| Rect { x, y: 10.0, w: 80.0, h: 40.0 };
-        canvas.add(None, rect(10.0), Shape::Card, &Card { objects: vec![pod("a")], ..Card::new(PartId::Pod(pod("a")), Vec::new()) });
-        let tile = canvas.add(None, rect(200.0), Shape::Card, &Card::new(PartId::Node("n".into()), Vec::new()));
+        canvas.add(None, rect(10.0), Part { objects: vec![pod("a")], ..Part::new(PartId::Pod(pod("a")), Content::Note(Texts::default())) });
+        let tile = canvas.add(None, rect(200.0), Part::new(PartId::Node("n".into()), Content::Note(Texts::default())));
         let names = ["b", "c"].into_iter().map(str::to_owned).chain((0..10).map(|i| format!("p{i}")));
         let of = names.map(|it| (pod(&it), Health::Ok)).collect();
         canvas.set_cells(tile, Cells { at: Point { x: 200.0, y: 12.0 }, columns: 4, pitch: 8.0, of });
@@ -209,10 +208,10 @@ mod tests {
         for (presence, expected) in [(Drawn::Seen, [1, 0]), (Drawn::Inferred, [0, 0])] {
             let mut canvas = Canvas::default();
             let rect = Rect { x: 0.0, y: 0.0, w: 80.0, h: 40.0 };
-            let card = |id| Card { objects: vec![node.clone()], ..Card::new(id, Vec::new()) };
+            let card = |id, content| Part { objects: vec![node.clone()], ..Part::new(id, content) };
             let kubelet = PartId::Component { product: "kubelet".into(), node: "n".into() };
-            canvas.add(None, rect, Shape::Card, &card(PartId::Node("n".into())));
-            canvas.add(None, rect, Shape::Chip, &Card { presence, ..card(kubelet) });
+            canvas.add(None, rect, card(PartId::Node("n".into()), Content::Note(Texts::default())));
+            canvas.add(None, rect, Part { presence, ..card(kubelet, Content::Chip(Texts::default())) });
             assert_eq!(places(&canvas.finish(), &steps).iter().map(|(_, it)| it.part).collect::<Vec<_>>(), expected);
         }
     }

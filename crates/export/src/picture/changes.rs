@@ -7,7 +7,7 @@ use porthole_base::text;
 use porthole_diagnose::result::answer::State;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_explain::compare::comparison::{Difference, ObjectChange, Trend};
-use porthole_layout::scene::{Format, Health, Part, Shape};
+use porthole_layout::scene::{Format, Health, Part};
 use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 
@@ -44,7 +44,7 @@ impl Marks {
 
     /// Whether it is the healthy card of a resolved incident's cause. The repair may have replaced its pods.
     fn is_repaired(&self, part: &Part) -> bool {
-        let is_card = matches!(part.shape, Shape::App(face) if face.format == Format::Card);
+        let is_card = part.face().is_some_and(|face| face.format == Format::Card);
         let has = |subject: &ObjectRef| part.objects.iter().any(|id| WorkloadId::of(id).is_same(WorkloadId::of(subject)));
         is_card && part.health < Health::Look && self.resolved.iter().any(has)
     }
@@ -134,8 +134,9 @@ mod tests {
 
     use porthole_base::i18n::Lang;
     use porthole_layout::canvas::Canvas;
-    use porthole_layout::card::Card;
     use porthole_layout::geometry::Rect;
+    use porthole_layout::scene::Content;
+    use porthole_layout::scene::Texts;
     use porthole_model::part::PartId;
 
     use super::*;
@@ -165,7 +166,7 @@ mod tests {
             let mut canvas = Canvas::default();
             let rect = Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 };
             let objects = names.iter().map(|name| pod(name)).collect();
-            canvas.add(None, rect, Shape::Card, &Card { objects, ..Card::new(PartId::Quorum, Vec::new()) });
+            canvas.add(None, rect, Part { objects, ..Part::new(PartId::Quorum, Content::Note(Texts::default())) });
             canvas.finish().parts.first().and_then(|part| marks.mark_of(part)).map(|it| (it.label(Lang::En), it.label(Lang::Zh)))
         };
         let labels = |names: &[&str]| labels_for(false, names);
@@ -184,7 +185,7 @@ mod tests {
         let pod = ObjectRef::pod(Some("shop"), "cart");
         let id = PartId::Group { by: "arrival".to_owned(), name: "shop/cart".to_owned() };
         let mut canvas = Canvas::default();
-        canvas.add(None, Rect::default(), Shape::Chip, &Card { objects: vec![pod.clone()], ..Card::new(id, Vec::new()) });
+        canvas.add(None, Rect::default(), Part { objects: vec![pod.clone()], ..Part::new(id, Content::Chip(Texts::default())) });
         let scene = canvas.finish();
         let is_ahead = |fate: Fate| {
             let mut of = BTreeMap::new();

@@ -195,16 +195,15 @@ fn mark_style(fate: Fate, of_node: bool) -> (Trend, &'static str, Text) {
 #[cfg(test)]
 mod tests {
     use porthole_layout::canvas::Canvas;
-    use porthole_layout::card::Card;
     use porthole_layout::geometry::Rect;
-    use porthole_layout::scene::Shape;
+    use porthole_layout::scene::{Content, Texts};
 
     use super::*;
 
     /// Whether the part is off, and the text of its mark.
     fn shown(fates: &Fates, id: PartId, objects: Vec<ObjectRef>) -> (bool, String) {
         let mut canvas = Canvas::default();
-        canvas.add(None, Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 }, Shape::Card, &Card { objects, ..Card::new(id, Vec::new()) });
+        canvas.add(None, Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 }, Part { objects, ..Part::new(id, Content::Note(Texts::default())) });
         let scene = canvas.finish();
         let part = scene.parts.first().unwrap();
         (fates.is_off(part), fates.mark_of(part).map_or_default(|it| it.words.en))

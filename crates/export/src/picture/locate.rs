@@ -61,9 +61,8 @@ pub fn locate(scene: &Scene, id: &PartId, objects: &[ObjectRef]) -> Option<Locat
 #[cfg(test)]
 mod tests {
     use porthole_layout::canvas::Canvas;
-    use porthole_layout::card::Card;
     use porthole_layout::geometry::Point;
-    use porthole_layout::scene::{Cells, Health, Shape};
+    use porthole_layout::scene::{Cells, Content, Health, Part, Texts};
 
     use super::*;
 
@@ -75,11 +74,10 @@ mod tests {
         let tile = canvas.add(
             None,
             rect,
-            Shape::Card,
-            &Card { objects: vec![ObjectRef::node("n")], ..Card::new(PartId::Node("n".into()), Vec::new()) },
+            Part { objects: vec![ObjectRef::node("n")], ..Part::new(PartId::Node("n".into()), Content::Note(Texts::default())) },
         );
         canvas.set_cells(tile, Cells { at: Point::default(), columns: 4, pitch: 8.0, of: vec![(pod.clone(), Health::Ok)] });
-        canvas.add(None, rect, Shape::Card, &Card { objects: vec![service.clone()], ..Card::new(PartId::Quorum, Vec::new()) });
+        canvas.add(None, rect, Part { objects: vec![service.clone()], ..Part::new(PartId::Quorum, Content::Note(Texts::default())) });
         let scene = canvas.finish();
         let at = |id: PartId, objects: &[ObjectRef]| locate(&scene, &id, objects).map(|it| (it.part, it.cell));
         assert_eq!(at(PartId::Node("n".into()), &[]), Some((0, None)));

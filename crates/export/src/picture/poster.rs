@@ -8,11 +8,11 @@ use porthole_diagnose::views::chain_steps::effect_groups;
 use porthole_layout::diagram::chips::group;
 use porthole_layout::diagram::level::Level;
 use porthole_layout::geometry::{Point, Rect, Size};
-use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Health, Part, Scene, Texts};
 use porthole_model::part::PartId;
 use porthole_model::query::pods::list_names;
 
-use crate::captions::caption_text;
+use crate::captions::{caption_text, title_text};
 use crate::clean::printable;
 use crate::drawio::drawio;
 use crate::mermaid::mermaid;
@@ -60,8 +60,8 @@ impl Poster {
         lang: Lang,
     ) -> Self {
         // Nothing in a file can be unfolded.
-        for part in &mut scene.parts {
-            part.captions.retain(|it| !matches!(it, Caption::Fold(_)));
+        for texts in scene.parts.iter_mut().filter_map(|part| part.content.texts_mut()) {
+            texts.fold = None;
         }
         let open = incident.and_then(|at| Some((at, diagnosis.incidents.get(at)?)));
         let headline = diagnosis.headline();
@@ -167,7 +167,7 @@ impl Poster {
     /// The scene with its steps numbered, a box for the texts above it, and one for each colour below it.
     fn with_boxes(&self) -> Scene {
         let mut scene = self.scene.clone();
-        number_parts(&mut scene, &self.steps, self.lang);
+        number_parts(&mut scene, &self.steps);
         let (heading, steps) = self.texts.split_at(self.texts.len().min(2));
         let places = places(&self.scene, &self.steps);
         let lines: Vec<String> = heading
@@ -204,13 +204,13 @@ fn subject(scene: &Scene, cluster: Option<&str>, lang: Lang) -> Option<Phrase> {
             |name| phrase!("Cluster {name}", "集群 {name}", name = name),
         ));
     }
-    let workloads = scene.parts.iter().filter(|part| matches!(part.shape, Shape::App(face) if face.symbol.is_workload()));
+    let workloads = scene.parts.iter().filter(|part| part.face().is_some_and(|face| face.symbol.is_workload()));
     let hub = workloads.rev().max_by_key(|part| scene.edges.iter().filter(|edge| edge.from == part.id).count())?;
     // Without arrows, no workload stands for the others.
     if namespaces.is_empty() && scene.edges.is_empty() {
         return None;
     }
-    let name = if namespaces.is_empty() { caption_text(hub.captions.first()?, lang) } else { list_names(namespaces.into_iter()) };
+    let name = if namespaces.is_empty() { title_text(hub, lang) } else { list_names(namespaces.into_iter()) };
     Some(phrase!("Architecture of {name}", "{name} 的架构", name = name))
 }
 
@@ -222,18 +222,9 @@ fn namespace_of(part: &Part) -> Option<&str> {
 }
 
 fn text_box(name: &str, rect: Rect, health: Health, lines: Vec<String>) -> Part {
-    Part {
-        id: group("poster", name),
-        parent: None,
-        rect,
-        shape: Shape::Card,
-        health,
-        presence: Drawn::Seen,
-        captions: lines.into_iter().map(Caption::Verbatim).collect(),
-        objects: Vec::new(),
-        focusable: false,
-        cells: None,
-    }
+    let mut lines = lines.into_iter().map(Caption::Verbatim);
+    let texts = lines.next().map_or_default(|first| Texts::with_details(first, lines));
+    Part { rect, health, focusable: false, ..Part::new(group("poster", name), Content::Note(texts)) }
 }
 
 fn marker(number: Option<usize>, at: Point) -> Svg {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Health, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::picture::fates::Fates;
@@ -37,20 +37,19 @@ pub fn simulated(scene: &Scene, fates: &Fates) -> Scene {
     // The heading of a namespace counts the pods of its cards as they were.
     let changed: BTreeSet<usize> =
         scene.parts.iter().filter(|it| it.objects.iter().any(|id| fates.fails(id))).filter_map(|it| it.parent).collect();
-    for (_, band) in scene.parts.iter_mut().enumerate().filter(|(at, it)| it.shape == Shape::Band && changed.contains(at)) {
-        band.captions.retain(|it| !is_count(it));
+    for (_, band) in scene.parts.iter_mut().enumerate().filter(|(at, it)| it.is_band() && changed.contains(at)) {
+        band.retain_details(|it| !is_count(it));
     }
     scene
 }
 
 fn apply(part: &mut Part, fates: &Fates, is_off: bool) {
-    if let (Shape::Gauge { members, alive: before, needed }, Some(alive)) = (part.shape, fates.etcd_members_left)
-        && alive < before
+    if let (Content::Gauge(gauge), Some(alive)) = (&mut part.content, fates.etcd_members_left)
+        && alive < gauge.alive
     {
-        part.shape = Shape::Gauge { members, alive, needed };
-        part.captions = vec![Caption::Quorum { members, alive, needed, spare: alive.saturating_sub(needed) }];
-        part.captions.extend((alive < needed).then(|| Caption::Words(porthole_base::phrase!("quorum lost", "已失去法定人数"))));
-        part.health = if alive < needed { Health::Broken } else { Health::Look };
+        gauge.alive = alive;
+        gauge.warning = (alive < gauge.needed).then(|| porthole_base::phrase!("quorum lost", "已失去法定人数"));
+        part.health = if alive < gauge.needed { Health::Broken } else { Health::Look };
         return;
     }
     let mut fails = is_off || part.objects.iter().any(|id| fates.fails(id));
@@ -59,7 +58,7 @@ fn apply(part: &mut Part, fates: &Fates, is_off: bool) {
         fails = true;
     }
     if fails {
-        part.captions.retain(|it| !is_count(it));
+        part.retain_details(|it| !is_count(it));
         // A node stays healthy when one of its pods fails.
         if is_off || !matches!(part.id, PartId::Node(_)) {
             part.health = part.health.max(if is_off { Health::Broken } else { Health::Look });

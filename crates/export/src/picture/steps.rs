@@ -7,7 +7,7 @@ use porthole_diagnose::views::alike::other_roots;
 use porthole_diagnose::views::chain_steps::effect_groups;
 use porthole_layout::diagram::{DiagramRequest, diagram_request, draw};
 use porthole_layout::request::LayoutRequest;
-use porthole_layout::scene::{Caption, Scene};
+use porthole_layout::scene::Scene;
 use porthole_model::object_ref::ObjectRef;
 use porthole_session::report::Report;
 
@@ -66,12 +66,12 @@ pub fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
     steps
 }
 
-/// Puts the numbers of the steps before the names of their parts, for formats without markers.
-pub(crate) fn number_parts(scene: &mut Scene, steps: &[Step], lang: Lang) {
+/// Gives the parts the numbers of their steps, for formats without markers.
+pub(crate) fn number_parts(scene: &mut Scene, steps: &[Step]) {
     let places = places(scene, steps);
-    for (step, place) in places.iter().rev() {
-        if let Some(title) = scene.parts.get_mut(place.part).and_then(|it| it.captions.first_mut()) {
-            *title = Caption::Verbatim(format!("{} {}", circled(number(&places, *step)), caption_text(title, lang)));
+    for (step, place) in &places {
+        if let Some(part) = scene.parts.get_mut(place.part) {
+            part.steps.push(number(&places, *step));
         }
     }
 }
@@ -88,7 +88,7 @@ pub fn markdown_map(report: &Report, lang: Lang) -> String {
         return String::new();
     }
     let mut scene = draw(report, &DiagramRequest { only_focus: true, ..diagram_request(&LayoutRequest::default()) });
-    number_parts(&mut scene, &steps(&report.diagnosis, 0), lang);
+    number_parts(&mut scene, &steps(&report.diagnosis, 0));
     let title = text!("Diagram of the first incident", "首个故障的架构图").get(lang);
     // The chart escapes every backtick, so it cannot end the code block.
     format!("\n## {title}\n\n```mermaid\n{}```\n", mermaid(&scene, &|it| caption_text(it, lang), lang))

@@ -4,7 +4,7 @@ use porthole_base::i18n::Text;
 use porthole_base::kind::Kind;
 use porthole_base::text;
 use porthole_layout::diagram::level::Level;
-use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::svg::icon;
@@ -16,7 +16,7 @@ use crate::svg::tree::Svg;
 pub fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {
     let squares =
         |it: Health| scene.parts.iter().filter_map(|part| part.cells.as_ref()).any(|cells| cells.of.iter().any(|(_, of)| *of == it));
-    let has_icon = |part: &&Part| part.focusable && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_)));
+    let has_icon = |part: &&Part| part.focusable && (!part.is_band() || matches!(part.id, PartId::Node(_)));
     let uses_health =
         |it: Health| squares(it) || scene.parts.iter().filter(has_icon).any(|part| part.health == it && part.presence != Drawn::NotShown);
     let is_overview = Level::of_scene(scene) == Some(Level::Cluster);
@@ -33,14 +33,11 @@ pub fn symbols(scene: &Scene) -> Vec<(Svg, Text)> {
     if let Some((of, _)) = scene.parts.iter().find_map(|it| it.cells.as_ref()?.of.first()) {
         let meaning = if of.kind == Kind::Node { text!("one node", "一个节点") } else { text!("one pod", "一个 Pod") };
         let dots = [5.0, 12.0, 19.0].into_iter().map(|x| circle("dg-cell", x, 10.0, 3.0)).collect();
-        let has_dots = is_overview || scene.parts.iter().any(|part| part.cells.is_some() && matches!(part.shape, Shape::App(_)));
+        let has_dots = is_overview || scene.parts.iter().any(|part| part.cells.is_some() && part.is_card());
         all.push(if has_dots { (dots, text!("pods", "Pod")) } else { (path("dg-legend-cell", "M7 5h10v10h-10z"), meaning) });
     }
     if squares(Health::Unknown) {
         all.push((path("dg-legend-hollow", "M8 6h8v8h-8z"), text!("state unknown", "状态未知")));
-    }
-    if !scene.is_fitted() && scene.parts.iter().any(|part| part.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
-        all.push((icon::restarts(12.0, 10.0), text!("restarts", "重启次数")));
     }
     all
 }

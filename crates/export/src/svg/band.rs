@@ -1,27 +1,23 @@
 //! The areas of the diagram, the two ends of a broken reference, and the labels of lines.
 
 use porthole_base::i18n::Lang;
+use porthole_base::visible::reveal_for_page;
 use porthole_layout::diagram::chips::{SMALL, heading_end, heading_rect};
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::{BOLD, ems};
-use porthole_layout::scene::{Caption, Part, Scene};
+use porthole_layout::scene::{Caption, Mismatch, Part, Scene, Texts};
 use porthole_model::part::PartId;
 
-use crate::captions::caption_text;
+use crate::captions::{caption_text, remark_texts};
 use crate::svg::cells::cells;
 use crate::svg::chip::{fit, fit_name, fitting, sign};
 use crate::svg::face::{ready_dot, reason};
-use crate::svg::shapes::{n, path, rect, text, text_at, text_to};
+use crate::svg::shapes::{rect, text, text_at, text_to};
 use crate::svg::tree::{Svg, svg};
 
-pub(super) fn band(scene: &Scene, part: &Part, lang: Lang) -> Svg {
-    // The band around the namespaces or the map of the cluster level only groups them.
-    if part.captions.is_empty() {
-        return rect("dg-holder", part.rect, 0.0).with("fill", "none");
-    }
+pub(super) fn band(scene: &Scene, part: &Part, texts: &Texts, lang: Lang) -> Svg {
     let at = heading_rect(part);
-    let mut texts = part.captions.iter().filter(|it| !matches!(it, Caption::Fold(_))).map(|it| caption_text(it, lang));
-    let (title, details): (String, Vec<String>) = (texts.next().unwrap_or_default(), texts.collect());
+    let (title, details) = (caption_text(&texts.name, lang), remark_texts(texts, lang));
     let heading = if matches!(part.id, PartId::Node(_)) {
         svg![
             sign(part, at.x + 10.0, at.y + 10.0),
@@ -31,30 +27,28 @@ pub(super) fn band(scene: &Scene, part: &Part, lang: Lang) -> Svg {
             fitting(&details, at.w + 8.0).filter(|_| part.reason().is_none()).map(|it| text("dg-detail", at.x, at.y + 34.0, it))
         ]
     } else {
-        let opens = part.captions.last() == Some(&Caption::Fold(true));
-        heading(Rect { w: heading_end(scene, part) - at.x, ..at }, &title, &details, opens)
+        heading(Rect { w: heading_end(scene, part) - at.x, ..at }, &title, &details)
     };
     let class = if matches!(part.id, PartId::Node(_)) { "dg-area dg-node" } else { "dg-area" };
     svg![rect(class, part.rect, 14.0), heading, part.cells.iter().map(cells).collect::<Svg>()]
 }
 
 /// The title at the left of a line, and the remarks that fit at its right.
-pub(super) fn heading(line: Rect, title: &str, remarks: &[String], opens: bool) -> Svg {
+pub(super) fn heading(line: Rect, title: &str, remarks: &[String]) -> Svg {
     let (title, baseline) = (fit(title, line.w, BOLD), line.y + 13.5);
     let end = line.x + ems(&title) * BOLD;
-    let room = line.right() - end - if opens { 20.0 } else { 10.0 };
+    let room = line.right() - end - 10.0;
     svg![
         text("dg-band-title", line.x, baseline, title),
-        opens.then(|| path("dg-fold", format!("M{} {}l4 4-4 4", n(end + 4.0), n(line.y + 5.5)))),
         fitting(remarks, room).map(|words| text_to("dg-detail dg-band-remark", line.right(), baseline, words))
     ]
 }
 
 /// Two lines, each with a label and a value: what the reference expects, and what exists.
-pub(super) fn callout(part: &Part, lang: Lang) -> Svg {
+pub(super) fn callout(part: &Part, mismatch: &Mismatch, lang: Lang) -> Svg {
     let r = part.rect;
-    let texts: Vec<String> = part.captions.iter().map(|it| caption_text(it, lang)).collect();
-    let [asks, asked, has, found] = texts.as_slice() else { return Svg::default() };
+    let [asks, has] = mismatch.ends().map(|end| end.label.get(lang));
+    let [asked, found] = &mismatch.ends().map(|end| reveal_for_page(&end.value));
     let x = r.x + 16.0 + ems(asks).max(ems(has)) * SMALL;
     let line = |y: f32, label: &str, class: &'static str, value: &str| {
         svg![text("dg-detail", r.x + 8.0, y, label.to_owned()), text(class, x, y, fit_name(value, r.right() - x - 8.0, BOLD))]
@@ -62,7 +56,7 @@ pub(super) fn callout(part: &Part, lang: Lang) -> Svg {
     svg![rect("dg-box", r, 5.0), line(r.y + 18.0, asks, "dg-title dg-asked", asked), line(r.y + 36.0, has, "dg-title dg-found", found)]
 }
 
-pub(super) fn label(part: &Part, lang: Lang) -> Svg {
+pub(super) fn label(part: &Part, words: &Caption, lang: Lang) -> Svg {
     let middle = part.rect.center();
-    part.captions.first().map(|it| text_at("dg-line-label", middle.x, middle.y + 4.2, caption_text(it, lang))).into()
+    text_at("dg-line-label", middle.x, middle.y + 4.2, caption_text(words, lang))
 }

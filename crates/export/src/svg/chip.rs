@@ -4,10 +4,10 @@ use porthole_base::i18n::Lang;
 use porthole_layout::diagram::chips::{HIGH, LOW, SMALL};
 use porthole_layout::diagram::close_chip;
 use porthole_layout::measure::{BOLD, ems, truncate_to_width};
-use porthole_layout::scene::{Caption, Drawn, Health, Part, Symbol};
+use porthole_layout::scene::{Drawn, Fold, Health, Part, Symbol, Texts};
 use porthole_model::part::PartId;
 
-use crate::captions::caption_text;
+use crate::captions::{caption_text, remark_texts};
 use crate::svg::cells::cells;
 use crate::svg::shapes::{n, path, rect, text, text_to};
 use crate::svg::symbols::symbol;
@@ -17,12 +17,9 @@ use crate::svg::{face, icon};
 /// Where the text begins, after the icon.
 pub const INDENT: f32 = 31.0;
 
-pub(super) fn chip(part: &Part, lang: Lang) -> Svg {
-    let r = part.rect;
-    let fold = part.captions.iter().find_map(|it| if let Caption::Fold(folded) = it { Some(*folded) } else { None });
-    let is_drawn = |it: &&Caption| !matches!(it, Caption::Fold(_) | Caption::PlacedByCounting);
-    let mut texts = part.captions.iter().filter(is_drawn).map(|it| caption_text(it, lang));
-    let (title, details): (String, Vec<String>) = (texts.next().unwrap_or_default(), texts.collect());
+pub(super) fn chip(part: &Part, texts: &Texts, lang: Lang) -> Svg {
+    let (r, fold) = (part.rect, texts.fold);
+    let (title, details) = (caption_text(&texts.name, lang), remark_texts(texts, lang));
     let has_two_lines = r.h >= HIGH && part.cells.is_none() && !details.is_empty();
     let y = match &part.cells {
         _ if has_two_lines => r.y + 15.0,
@@ -54,10 +51,10 @@ pub(super) fn chip(part: &Part, lang: Lang) -> Svg {
         has_dot.then(|| face::ready_dot(part, y)),
         text(class, r.x + INDENT, y + 4.5, title),
         detail,
-        if let Some(folded) = fold {
+        if let Some(fold) = fold {
             path(
                 "dg-fold",
-                if folded {
+                if fold == Fold::Closed {
                     format!("M{} {}l4 4-4 4", n(r.right() - 15.0), n(y - 4.0))
                 } else {
                     format!("M{} {}l4-4 4 4", n(r.right() - 17.0), n(y + 2.0))

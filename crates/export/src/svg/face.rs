@@ -1,10 +1,11 @@
 //! Paints the card that every level uses: an icon tile, the name, one line and the pods. A cause adds its large words.
 
 use porthole_base::i18n::Lang;
+use porthole_base::visible::reveal_for_page;
 use porthole_layout::diagram::chips::SMALL;
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::{HEAVY, ems, wrap};
-use porthole_layout::scene::{Caption, Face, Head, Health, Part, Scene, Symbol};
+use porthole_layout::scene::{Caption, Face, Head, Health, Part, Scene, Symbol, Texts};
 
 use crate::captions::caption_text;
 use crate::svg::cells::dots;
@@ -30,12 +31,8 @@ pub(super) fn frame(part: &Part, face: Face, y: f32) -> Svg {
     svg![
         rect(if is_outside { "dg-box is-outside" } else { "dg-box" }, area, if is_tall { 11.0 } else { 8.0 }),
         if is_tall { large_tile(part, face.symbol, area.x + 27.0, y) } else { small_tile(part, face.symbol, area.x + 16.0, y) },
-        (part.cells.is_none() && !opens(part)).then(|| ready_dot(part, if is_tall { area.y + face.head.dot_line() } else { y }))
+        (part.cells.is_none() && !part.is_fold()).then(|| ready_dot(part, if is_tall { area.y + face.head.dot_line() } else { y }))
     ]
-}
-
-fn opens(part: &Part) -> bool {
-    part.captions.last() == Some(&Caption::Fold(true))
 }
 
 /// The sign of a healthy card without pods, in the place of the last pod.
@@ -66,7 +63,7 @@ pub(super) fn sign(part: &Part, icon: Symbol, x: f32, y: f32) -> Svg {
 
 /// The large words of a cause from `x` to the card's edge, in at most `max_lines`. They are smaller where they would not fit.
 pub(super) fn reason(part: &Part, x: f32, baseline: f32, max_lines: usize, lang: Lang) -> Svg {
-    let Some(words) = part.reason().map(|caption| caption_text(caption, lang)) else { return Svg::default() };
+    let Some(words) = part.reason().map(|words| reveal_for_page(words.get(lang))) else { return Svg::default() };
     let room = part.rect.right() - x - 4.0;
     let (class, lines) = match Face::reason_lines(&words, room + Face::PAD + 4.0) {
         Some(lines) if lines.len() <= max_lines => ("dg-reason", lines),
@@ -84,9 +81,9 @@ fn wrapped(words: &str, room: f32, size: f32, max_lines: usize) -> Vec<String> {
     lines.iter().map(|line| fit(line.trim_end(), room, size)).collect()
 }
 
-pub(super) fn card(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Svg {
+pub(super) fn card(scene: &Scene, part: &Part, face: Face, texts: &Texts, lang: Lang) -> Svg {
     let (area, head) = (part.rect, face.head);
-    let (titles, details) = (titles(scene, part, face, lang), details(part, lang));
+    let (titles, details) = (titles(scene, part, face, texts, lang), details(part, lang));
     let is_alone = details.is_empty() && titles.len() == 1 && part.reason().is_none();
     let middle = match head {
         Head::Line => area.center().y,
@@ -96,7 +93,7 @@ pub(super) fn card(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Svg {
     };
     svg![
         frame(part, face, middle),
-        opens(part).then(|| path("dg-fold", format!("M{} {}l4 4-4 4", n(area.right() - 15.0), n(middle - 4.0)))),
+        part.is_fold().then(|| path("dg-fold", format!("M{} {}l4 4-4 4", n(area.right() - 15.0), n(middle - 4.0)))),
         match head {
             Head::Line => one_line(part, titles.concat(), &details),
             Head::Tall => beside_tile(part, titles, &details),
@@ -108,10 +105,9 @@ pub(super) fn card(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Svg {
 }
 
 /// A name wraps if the layout has left room for that.
-fn titles(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Vec<String> {
-    let Some(title) = part.captions.first() else { return Vec::new() };
-    let name = caption_text(title, lang);
-    let dots = part.cells.as_ref().map_or(usize::from(part.health == Health::Ok || opens(part)), |cells| cells.of.len());
+fn titles(scene: &Scene, part: &Part, face: Face, texts: &Texts, lang: Lang) -> Vec<String> {
+    let name = caption_text(&texts.name, lang);
+    let dots = part.cells.as_ref().map_or(usize::from(part.health == Health::Ok || part.is_fold()), |cells| cells.of.len());
     let lines = face.head.title_lines(Face::own_name(&name, face.shared_words), part.rect.w, dots);
     let is_whole = lines.iter().all(|line| !line.ends_with('…'));
     let has_room = lines.len() == 1 || face.head >= Head::Wrapped;
@@ -126,13 +122,13 @@ fn titles(scene: &Scene, part: &Part, face: Face, lang: Lang) -> Vec<String> {
 /// What may go into the line below the name, the most important first.
 fn details(part: &Part, lang: Lang) -> Vec<String> {
     let mut details = Vec::new();
-    for caption in part.captions.iter().skip(1) {
+    for caption in part.details() {
         match caption {
-            Caption::Fold(_) | Caption::JoinedByName | Caption::Reason(_) | Caption::CpuRequests(_) | Caption::MemoryRequests(_) => {}
+            Caption::JoinedByName | Caption::CpuRequests(_) | Caption::MemoryRequests(_) => {}
             // The dots show it.
             _ if caption.is_full_count() && part.cells.is_some() => {}
             // Only its name joins the Service to the workload, so the port is not known to be the workload's.
-            Caption::Port(_) if part.captions.contains(&Caption::JoinedByName) => {
+            Caption::Port(_) if part.details().contains(&Caption::JoinedByName) => {
                 details.push(format!("Service {}", caption_text(caption, lang)));
             }
             Caption::NodePort(ports) => details.push(format!("NodePort {ports}").trim_end().to_owned()),
@@ -189,16 +185,13 @@ fn around_tile(part: &Part, head: Head, titles: Vec<String>, details: &[String],
 fn below_head(part: &Part, mut y: f32, lang: Lang) -> Svg {
     let (area, mut painted) = (part.rect, Vec::new());
     let inner = Rect { x: area.x + Face::PAD, w: area.w - 2.0 * Face::PAD, ..area };
-    for caption in &part.captions {
-        match caption {
-            Caption::CpuRequests(percent) | Caption::MemoryRequests(percent) => {
-                painted.push(bar(caption_text(caption, lang), *percent, inner, y + 7.0));
-            }
-            Caption::Reason(_) => painted.push(reason(part, inner.x, y + 13.0, 2, lang)),
-            _ => {}
+    for detail in part.details() {
+        if let Some(percent) = detail.bar_percent() {
+            painted.push(bar(caption_text(detail, lang), percent, inner, y + 7.0));
+            y += Face::LINE;
         }
-        y += caption.own_height(area.w);
     }
+    painted.push(reason(part, inner.x, y + 13.0, 2, lang));
     Svg::List(painted)
 }
 

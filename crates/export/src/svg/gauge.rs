@@ -5,7 +5,7 @@ use porthole_base::order::SharedSort;
 use porthole_layout::diagram::chips::SMALL;
 use porthole_layout::geometry::{Point, Rect};
 use porthole_layout::measure::{BOLD, HEAVY, ems};
-use porthole_layout::scene::{Health, Part, Scene};
+use porthole_layout::scene::{Gauge, Health, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::captions;
@@ -38,22 +38,21 @@ impl Member {
     }
 }
 
-/// Paints the ring. `counts` is `(members, alive, needed)`.
-pub(crate) fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) -> Svg {
+pub(crate) fn gauge(scene: &Scene, part: &Part, quorum: &Gauge, lang: Lang) -> Svg {
     let r = part.rect;
     let mut members: Vec<(Point, Member)> = scene
         .edges
         .iter()
         .filter(|it| it.to == PartId::Quorum)
-        .filter_map(|it| Some((*it.points.last()?, member(it.health, counts))))
+        .filter_map(|it| Some((*it.points.last()?, member(it.health, quorum))))
         .collect();
     members.order_by(|a, b| a.0.x.total_cmp(&b.0.x));
-    let (alive, mut needed) = part.captions.first().map_or_default(captions::quorum);
-    if let Some(porthole_layout::scene::Caption::Words(loss)) = part.captions.get(1) {
+    let (alive, mut needed) = captions::quorum(&quorum.caption());
+    if let Some(loss) = &quorum.warning {
         needed = porthole_base::phrase!("{needed}: {loss}", "{needed}：{loss}", needed = needed, loss = loss);
     }
     let (alive, needed) = (alive.get(lang), needed.get(lang));
-    let bar = bar_width(counts.0);
+    let bar = bar_width(quorum.members);
     let (x, middle) = (r.x + 22.0, r.center().y);
     let words = if r.h > ONE_LINE {
         svg![
@@ -65,7 +64,7 @@ pub(crate) fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: L
         let x = if has_bar { x + bar + 14.0 } else { x };
         let after = x + ems(alive) * BOLD + 12.0;
         svg![
-            has_bar.then(|| majority(Point { x: r.x + 22.0, y: middle - 6.0 }, counts)),
+            has_bar.then(|| majority(Point { x: r.x + 22.0, y: middle - 6.0 }, quorum)),
             text("dg-quorum", x, middle + 6.0, fit(alive, r.right() - x - 16.0, BOLD)),
             text("dg-quorum-more", after, middle + 6.0, fit(needed, r.right() - after - 12.0, SMALL * HEAVY))
         ]
@@ -82,10 +81,10 @@ pub(crate) fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: L
 }
 
 /// A member's state, from the health of its edge to the ring. If all members count as alive, none is shown as unknown.
-fn member(health: Health, (members, alive, _): (u32, u32, u32)) -> Member {
+fn member(health: Health, quorum: &Gauge) -> Member {
     match health {
         Health::Broken => Member::Down,
-        Health::Unknown if alive < members => Member::Silent,
+        Health::Unknown if quorum.alive < quorum.members => Member::Silent,
         _ => Member::Alive,
     }
 }
@@ -132,7 +131,7 @@ fn bar_width(members: u32) -> f32 {
 }
 
 /// A bar with one segment per member, live ones first, and a line at the quorum.
-fn majority(at: Point, (members, alive, needed): (u32, u32, u32)) -> Svg {
+fn majority(at: Point, &Gauge { members, alive, needed, .. }: &Gauge) -> Svg {
     let segment = |i: u32| Rect { x: at.x + i as f32 * (SEGMENT + SEGMENT_GAP), y: at.y, w: SEGMENT, h: 13.0 };
     svg![
         (0..members).map(|i| rect(if i < alive { "dg-segment" } else { "dg-segment is-gone" }, segment(i), 4.0)).collect::<Svg>(),

@@ -39,10 +39,3 @@ pub(super) fn note(x: f32, y: f32) -> Svg {
 pub(crate) fn inferred(x: f32, y: f32) -> Svg {
     path("dg-inferred", format!("M{} {}q2.5 -3 5 0t5 0m-10 4q2.5 -3 5 0t5 0", n(x - 5.0), n(y - 2.0)))
 }
-
-/// The restart icon: a circular arrow, 12 units wide.
-pub(crate) fn restarts(x: f32, y: f32) -> Svg {
-    Svg::group(svg![path("dg-icon-turn", "M3.9 -2.2a4.5 4.5 0 1 0 .6 2.6"), path("dg-icon-turn", "M4.4 -4.9v3h-3")])
-        .with("class", "dg-icon-restarts")
-        .with("transform", format!("translate({} {})", n(x), n(y)))
-}

@@ -5,35 +5,36 @@ use porthole_base::strings::truncate;
 use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
 use porthole_layout::measure::SHOWN_CHARS;
-use porthole_layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Drawn, Fold, Health, Part, Scene};
 use porthole_model::part::PartId;
 
-use crate::captions::{caption_text, quorum};
+use crate::captions::{caption_text, quorum, title_text};
 use crate::edge_purposes::node_of;
 
 /// The accessible name of a part: its visible text, then its node and its state.
 ///
 /// Voice control users say what they see, so the visible text comes first.
 pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
-    let (mut pieces, unseen): (Vec<&Caption>, Vec<&Caption>) = part.captions.iter().partition(|it| **it != Caption::PlacedByCounting);
-    let title = (!pieces.is_empty()).then(|| title(pieces.remove(0), lang));
+    let (mut pieces, unseen): (Vec<Caption>, Vec<Caption>) = part.remarks().into_iter().partition(|it| *it != Caption::PlacedByCounting);
+    pieces.extend(part.fold().map(Fold::caption));
+    let title = part.title().map(|caption| title(&caption, lang));
     // A long name is drawn truncated. The visible form comes first, and the full name follows.
-    let whole = title.clone().filter(|it| it.chars().count() > SHOWN_CHARS && part.shape == Shape::Card);
+    let whole = title.clone().filter(|it| it.chars().count() > SHOWN_CHARS && matches!(part.content, Content::Note(_)));
     let title = title.map(|it| if whole.is_some() { truncate(&it, SHOWN_CHARS) } else { it });
-    let details = pieces.into_iter().map(|it| caption_text(it, lang)).collect::<Vec<_>>().join(match part.shape {
-        Shape::Card | Shape::Chip | Shape::Band | Shape::Mark | Shape::App(_) => " · ",
+    let details = pieces.iter().map(|it| caption_text(it, lang)).collect::<Vec<_>>().join(match part.content {
+        Content::Note(_) | Content::Chip(_) | Content::Band(_) | Content::Mark(_) | Content::Card(..) => " · ",
         _ => " ",
     });
     let mut pieces: Vec<String> = title.into_iter().chain((!details.is_empty()).then_some(details)).collect();
     pieces.extend(whole);
-    pieces.extend(unseen.into_iter().map(|it| caption_text(it, lang)));
-    if part.shape == Shape::Mark {
-        let lane = part.parent.and_then(|at| scene.parts.get(at)).and_then(|it| it.captions.first()).map(|it| caption_text(it, lang));
+    pieces.extend(unseen.iter().map(|it| caption_text(it, lang)));
+    if matches!(part.content, Content::Mark(_)) {
+        let lane = part.parent.and_then(|at| scene.parts.get(at)).map(|lane| title_text(lane, lang));
         pieces.extend(lane);
         pieces.push(grade(part.health).get(lang).to_owned());
         return pieces.join(", ");
     }
-    if let Some(node) = node_of(scene, part).filter(|_| part.shape != Shape::Lane) {
+    if let Some(node) = node_of(scene, part).filter(|_| !matches!(part.content, Content::Lane { .. })) {
         let node = reveal_for_page(node);
         let on = match lang {
             Lang::En => format!("on {node}"),
@@ -46,17 +47,14 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
     }
     // An area around other parts has no state of its own.
     // Nor has an object that the map knows only from its spec.
-    let is_declared = matches!(part.shape, Shape::App(_)) && part.health == Health::Unknown && part.cells.is_none();
-    if part.presence != Drawn::NotShown
-        && !is_declared
-        && (part.shape != Shape::Band || part.is_tile() || matches!(part.id, PartId::Node(_)))
-    {
+    let is_declared = part.is_card() && part.health == Health::Unknown && part.cells.is_none();
+    if part.presence != Drawn::NotShown && !is_declared && (!part.is_band() || part.is_tile() || matches!(part.id, PartId::Node(_))) {
         pieces.push(health(part.health).get(lang).to_owned());
     }
     pieces.join(", ")
 }
 
-/// The first caption as text. For the etcd ring, this includes both of its lines and whether the quorum holds.
+/// A title as text. For the etcd ring, this includes both of its lines and whether the quorum holds.
 fn title(caption: &Caption, lang: Lang) -> String {
     let Caption::Quorum { alive, needed, .. } = caption else { return caption_text(caption, lang) };
     let (lives, allows) = quorum(caption);

@@ -4,12 +4,12 @@ use porthole_base::i18n::Lang;
 use porthole_layout::measure::ems;
 use porthole_layout::scene::{Caption, Part, Scene};
 
-use crate::captions::caption_text;
+use crate::captions::title_text;
 use crate::svg::chip::fit_name;
 
 /// The name within `room` pixels, at an em of `size` pixels. A shared prefix goes before anything else is cut.
 pub(super) fn name_within(scene: &Scene, part: &Part, room: f32, size: f32, lang: Lang) -> String {
-    let name = part.captions.first().map_or_default(|caption| caption_text(caption, lang));
+    let name = title_text(part, lang);
     let fits = |text: &str| ems(text) * size <= room;
 
     if !name.contains('-') {
@@ -34,5 +34,5 @@ pub(super) fn name_within(scene: &Scene, part: &Part, room: f32, size: f32, lang
 }
 
 fn name_of(part: &Part) -> Option<&str> {
-    if let Some(Caption::Name(name)) = part.captions.first() { Some(name) } else { None }
+    if let Caption::Name(name) = &part.texts()?.name { Some(name) } else { None }
 }

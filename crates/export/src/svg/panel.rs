@@ -5,7 +5,7 @@ use porthole_base::visible::reveal_for_page;
 use porthole_layout::diagram::chips::{HIGH, SMALL};
 use porthole_layout::geometry::Rect;
 use porthole_layout::measure::{BOLD, HEAVY, ems, wrap};
-use porthole_layout::scene::{Caption, Drawn, Face, Figure, Health, Part, Setting, Shape};
+use porthole_layout::scene::{Caption, Drawn, Face, Figure, Health, Part, Setting, Texts};
 
 use crate::captions::caption_text;
 use crate::svg::chip::{fit, fit_name, fitting};
@@ -19,9 +19,9 @@ const LIMIT: f32 = 0.7;
 /// The width of an em in the largest words.
 const LARGE_EM: f32 = 20.0 * HEAVY;
 
-pub(super) fn stage(part: &Part, lang: Lang) -> Svg {
+pub(super) fn stage(part: &Part, name: &Caption, lang: Lang) -> Svg {
     let (area, x, y) = (part.rect, part.rect.center().x, part.rect.y + 10.0);
-    let whole = part.captions.first().map_or_default(|name| caption_text(name, lang));
+    let whole = caption_text(name, lang);
     let name =
         std::iter::once(whole.as_str()).chain(whole.split(' ').next()).find(|name| ems(name) * SMALL * HEAVY <= area.w).map(str::to_owned);
     svg![
@@ -31,32 +31,27 @@ pub(super) fn stage(part: &Part, lang: Lang) -> Svg {
     ]
 }
 
-pub(super) fn panel(part: &Part, face: Face, lang: Lang) -> Svg {
+pub(super) fn panel(part: &Part, face: Face, texts: &Texts, lang: Lang) -> Svg {
     let area = part.rect;
-    let texts: Vec<String> = part
-        .captions
-        .iter()
-        .filter(|caption| !matches!(caption, Caption::Setting(_) | Caption::Reason(_)))
-        .map(|caption| caption_text(caption, lang))
-        .collect();
-    let Some((title, details)) = texts.split_first() else { return Svg::default() };
+    let title = caption_text(&texts.name, lang);
+    let details: Vec<String> = texts.details.iter().map(|detail| caption_text(detail, lang)).collect();
     let (x, room) = (area.x + Face::INDENT, area.w - face.head.beside_name(1));
     let line = area.w - Face::INDENT - 8.0;
-    let detail = fitting(details, line).or_else(|| Some(fit(details.first()?, line, SMALL)));
-    let (first_line, second_line) = match Face::wrapped_name(&part.captions, area.w) {
+    let detail = fitting(&details, line).or_else(|| Some(fit(details.first()?, line, SMALL)));
+    let (first_line, second_line) = match Face::wrapped_name(texts, area.w) {
         Some([first, second]) => (reveal_for_page(&first), Some(reveal_for_page(&second))),
-        None => (fit_name(title, room, BOLD), None),
+        None => (fit_name(&title, room, BOLD), None),
     };
     let (left, y) = if second_line.is_some() { (area.x + Face::PAD, area.y + Face::LINE) } else { (x, area.y) };
-    let reason = part.reason().map(|words| large_words(&caption_text(words, lang), Rect { y: y + HIGH, ..area }));
-    let top = area.y + Face::panel_head(&part.captions, area.w);
+    let reason = part.reason().map(|words| large_words(&reveal_for_page(words.get(lang)), Rect { y: y + HIGH, ..area }));
+    let top = area.y + Face::panel_head(texts, area.w);
     svg![
         frame(part, face, area.y + 16.0),
         text("dg-title", x, area.y + 20.5, first_line),
         second_line.map(|words| text("dg-title", left, y + 20.5, words)),
         detail.map(|words| text("dg-detail", left, y + 37.5, words)),
         reason,
-        settings(part, top, lang)
+        rows(part, &texts.settings, top, lang)
     ]
 }
 
@@ -73,17 +68,16 @@ fn large_words(words: &str, area: Rect) -> Svg {
 }
 
 /// The failing settings on the card of a cause.
-pub(super) fn callout(part: &Part, lang: Lang) -> Svg {
-    svg![rect("dg-box", part.rect, 5.0), settings(part, part.rect.y, lang)]
+pub(super) fn callout(part: &Part, settings: &[Setting], lang: Lang) -> Svg {
+    svg![rect("dg-box", part.rect, 5.0), rows(part, settings, part.rect.y, lang)]
 }
 
-/// The settings among the captions of a part, from `y` downwards.
-fn settings(part: &Part, mut y: f32, lang: Lang) -> Svg {
+/// The settings of a part, from `y` downwards.
+fn rows(part: &Part, settings: &[Setting], mut y: f32, lang: Lang) -> Svg {
     let mut rows = Vec::new();
-    for caption in &part.captions {
-        let Caption::Setting(setting) = caption else { continue };
+    for setting in settings {
         let h = setting.height(part.rect.w);
-        if setting.is_failing && part.shape != Shape::Callout {
+        if setting.is_failing && part.is_card() {
             rows.push(rect("dg-failing", Rect { x: part.rect.x + 5.0, y, w: part.rect.w - 10.0, h: h - 2.0 }, 4.0));
         }
         rows.push(row(setting, Rect { y, h, ..part.rect }, lang));

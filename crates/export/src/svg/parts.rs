@@ -1,40 +1,43 @@
 //! Paints the content of a part, and names its CSS classes.
 
 use porthole_base::i18n::Lang;
-use porthole_layout::scene::{Caption, Drawn, Format, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Callout, Content, Drawn, Format, Health, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::captions::caption_text;
+use crate::svg::shapes::rect;
 use crate::svg::tree::{Svg, svg};
 use crate::svg::{band, card, chip, face, gauge, head, overview, panel, section, timeline};
 
 /// The children of a part's element.
 pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
-    match part.shape {
-        Shape::Section if scene.is_fitted() && matches!(part.id, PartId::Group { .. }) => overview::heading(part, lang),
-        Shape::Section => section::section(part, lang),
-        Shape::Card => card::card(part, lang),
-        Shape::Client => head::client(part, lang),
-        Shape::Endpoint => head::endpoint(part, lang),
-        Shape::Gauge { members, alive, needed } => gauge::gauge(scene, part, (members, alive, needed), lang),
-        Shape::Meter { permille } => {
-            part.captions.iter().map(|words| face::bar(caption_text(words, lang), permille / 10, part.rect, part.rect.y + 12.0)).collect()
-        }
-        Shape::Lane => timeline::lane(part, lang),
-        Shape::Mark => svg![timeline::mark(part), timeline::mark_label(scene, part, lang)],
-        Shape::Tick => timeline::tick(part, lang),
-        Shape::Band if part.is_tile() => overview::tile(scene, part, lang),
-        Shape::Band => band::band(scene, part, lang),
-        Shape::Chip => chip::chip(part, lang),
-        Shape::Callout if matches!(part.captions.first(), Some(Caption::Setting(_))) => panel::callout(part, lang),
-        Shape::Callout => band::callout(part, lang),
-        Shape::Label => band::label(part, lang),
-        Shape::App(face) => match face.format {
-            Format::Card => face::card(scene, part, face, lang),
-            Format::Panel => panel::panel(part, face, lang),
-            Format::Stage => panel::stage(part, lang),
-            Format::Row => overview::row(scene, part, face, lang),
+    match &part.content {
+        Content::Card(face, texts) => match face.format {
+            Format::Card => face::card(scene, part, *face, texts, lang),
+            Format::Panel => panel::panel(part, *face, texts, lang),
+            Format::Stage => panel::stage(part, &texts.name, lang),
+            Format::Row => overview::row(scene, part, *face, texts, lang),
         },
+        Content::Chip(texts) => chip::chip(part, texts, lang),
+        Content::Band(None) => rect("dg-holder", part.rect, 0.0).with("fill", "none"),
+        Content::Band(Some(heading)) if part.is_tile() => overview::tile(scene, part, heading, lang),
+        Content::Band(Some(heading)) => band::band(scene, part, heading, lang),
+        Content::Section { title, .. } if scene.is_fitted() && matches!(part.id, PartId::Group { .. }) => {
+            overview::heading(part, title, lang)
+        }
+        Content::Section { title, remark } => section::section(part, title, remark.as_ref(), lang),
+        Content::Note(texts) => card::card(part, texts, lang),
+        Content::Client(texts) => head::client(part, &texts.name, lang),
+        Content::Endpoint { is_balanced, address } => head::endpoint(part, *is_balanced, address.as_deref(), lang),
+        Content::Gauge(quorum) => gauge::gauge(scene, part, quorum, lang),
+        Content::Meter { label, permille } => face::bar(caption_text(label, lang), permille / 10, part.rect, part.rect.y + 12.0),
+        Content::Callout(Callout::Mismatch(mismatch)) => band::callout(part, mismatch, lang),
+        Content::Callout(Callout::Settings(settings)) => panel::callout(part, settings, lang),
+        Content::Label(label) => band::label(part, label, lang),
+        Content::Lane { name, kind } => timeline::lane(part, name, kind, lang),
+        Content::Mark(texts) => svg![timeline::mark(part), timeline::mark_label(scene, part, &caption_text(&texts.name, lang))],
+        Content::Tick { label, clock } => timeline::tick(part, label, clock.as_ref(), lang),
+        Content::Hidden => Svg::default(),
     }
 }
 
@@ -56,27 +59,23 @@ pub(crate) fn presence_class(presence: Drawn) -> &'static str {
     }
 }
 
-/// Whether a shape is painted below the edges.
-pub fn is_ground(shape: Shape) -> bool {
-    matches!(shape, Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
-}
-
-pub(crate) fn shape_class(shape: Shape) -> &'static str {
-    match shape {
-        Shape::Section => "dg-section",
-        Shape::Card => "dg-card",
-        Shape::Client => "dg-is-client",
-        Shape::Endpoint => "dg-is-endpoint",
-        Shape::Gauge { .. } => "dg-gauge",
-        Shape::Meter { .. } => "dg-meter",
-        Shape::Lane => "dg-lane",
-        Shape::Mark => "dg-mark",
-        Shape::Tick => "dg-tick",
-        Shape::Band => "dg-group dg-band",
-        Shape::Chip => "dg-card dg-chip",
-        Shape::Callout => "dg-callout",
-        Shape::Label => "dg-label",
-        Shape::App(_) => "dg-card dg-app",
+fn content_class(content: &Content) -> &'static str {
+    match content {
+        Content::Section { .. } => "dg-section",
+        Content::Note(_) => "dg-card",
+        Content::Client(_) => "dg-is-client",
+        Content::Endpoint { .. } => "dg-is-endpoint",
+        Content::Gauge(_) => "dg-gauge",
+        Content::Meter { .. } => "dg-meter",
+        Content::Lane { .. } => "dg-lane",
+        Content::Mark(_) => "dg-mark",
+        Content::Tick { .. } => "dg-tick",
+        Content::Band(_) => "dg-group dg-band",
+        Content::Chip(_) => "dg-card dg-chip",
+        Content::Callout(_) => "dg-callout",
+        Content::Label(_) => "dg-label",
+        Content::Card(..) => "dg-card dg-app",
+        Content::Hidden => "",
     }
 }
 
@@ -85,7 +84,7 @@ pub(crate) fn classes(names: &[&str]) -> String {
     names.iter().copied().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-/// The classes for the shape, health and presence of a part.
+/// The classes for the content, health and presence of a part.
 pub fn part_classes(part: &Part) -> String {
-    classes(&["dg-part", shape_class(part.shape), health_class(part.health), presence_class(part.presence)])
+    classes(&["dg-part", content_class(&part.content), health_class(part.health), presence_class(part.presence)])
 }

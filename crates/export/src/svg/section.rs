@@ -2,16 +2,16 @@
 
 use porthole_base::i18n::Lang;
 use porthole_layout::measure::ems;
-use porthole_layout::scene::Part;
+use porthole_layout::scene::{Caption, Part};
 
 use crate::captions::caption_text;
 use crate::svg::shapes::text;
 use crate::svg::tree::{Svg, svg};
 
-pub(crate) fn section(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn section(part: &Part, title: &Caption, remark: Option<&Caption>, lang: Lang) -> Svg {
     let (x, y) = (part.rect.x, part.rect.y + 13.0);
-    let title = part.captions.first().map_or_default(|it| caption_text(it, lang));
-    let remark = part.captions.get(1).map(|it| caption_text(it, lang));
+    let title = caption_text(title, lang);
+    let remark = remark.map(|it| caption_text(it, lang));
     // Latin titles are set in letter-spaced capitals, which are wider than the measured text.
     let spread = if title.is_ascii() { 1.4 } else { 1.12 };
     let after = x + ems(&title) * 12.0 * spread + 12.0;

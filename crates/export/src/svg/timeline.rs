@@ -17,11 +17,9 @@ use crate::svg::tree::{Svg, svg};
 const MIN_LABEL_WIDTH: f32 = 40.0;
 
 /// Paints a lane with its name.
-pub(crate) fn lane(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn lane(part: &Part, name: &Caption, kind: &Caption, lang: Lang) -> Svg {
     let r = part.rect;
-    let mut captions = part.captions.iter().map(|it| caption_text(it, lang));
-    let name = captions.next().unwrap_or_default();
-    let detail = captions.next().unwrap_or_default();
+    let (name, detail) = (caption_text(name, lang), caption_text(kind, lang));
     svg![
         rect("dg-lane-ground", r, 6.0),
         icon::state(part.health, part.presence, r.x + 16.0, r.y + 20.0),
@@ -43,21 +41,19 @@ pub(crate) fn mark(part: &Part) -> Svg {
 }
 
 /// What a mark stands for: along a bar, and beside a point as far as its neighbours leave room.
-pub(super) fn mark_label(scene: &Scene, part: &Part, lang: Lang) -> Svg {
+pub(super) fn mark_label(scene: &Scene, part: &Part, words: &str) -> Svg {
     if part.rect.w <= part.rect.h {
-        return point_label(scene, part, lang).into();
+        return point_label(scene, part, words).into();
     }
     let room = part.rect.w - 2.0 * part.rect.h;
-    let words = part.captions.first().filter(|_| room >= MIN_LABEL_WIDTH).map(|what| fit(&caption_text(what, lang), room, SMALL));
-    words.map(|words| text("dg-mark-label", part.rect.x + 9.0, part.rect.center().y + 4.2, words)).into()
+    (room >= MIN_LABEL_WIDTH).then(|| text("dg-mark-label", part.rect.x + 9.0, part.rect.center().y + 4.2, fit(words, room, SMALL))).into()
 }
 
 /// Paints a vertical line with its label: centred for an axis tick, to one side for the first sign of an incident.
-pub(crate) fn tick(part: &Part, lang: Lang) -> Svg {
+pub(crate) fn tick(part: &Part, label: &Caption, clock: Option<&Caption>, lang: Lang) -> Svg {
     let r = part.rect;
-    let mut texts = part.captions.iter().map(|it| caption_text(it, lang));
-    let first = texts.next().unwrap_or_default();
-    if let Some(Caption::FirstSign { before, .. }) = part.captions.first() {
+    let first = caption_text(label, lang);
+    if let Caption::FirstSign { before, .. } = label {
         let x = if *before { r.right() } else { r.x };
         let words =
             if *before { text_to("dg-sign-word", x - 6.0, r.y + 13.0, first) } else { text("dg-sign-word", x + 6.0, r.y + 13.0, first) };
@@ -67,13 +63,13 @@ pub(crate) fn tick(part: &Part, lang: Lang) -> Svg {
     svg![
         path("dg-tick-line", format!("M{} {}V{}", n(middle), n(r.y + 32.0), n(r.bottom()))),
         text_at("dg-detail", middle, r.y + 12.0, first),
-        texts.map(|it| text_at("dg-tick-clock dg-mono", middle, r.y + 26.0, it)).collect::<Svg>()
+        clock.map(|clock| text_at("dg-tick-clock dg-mono", middle, r.y + 26.0, caption_text(clock, lang)))
     ]
 }
 
 /// A label is at the left of its point. The last point of a row can have it at the right.
-fn point_label(scene: &Scene, point: &Part, lang: Lang) -> Option<Svg> {
-    let (own, lane, words) = (point.rect, scene.parts.get(point.parent?)?.rect, caption_text(point.captions.first()?, lang));
+fn point_label(scene: &Scene, point: &Part, words: &str) -> Option<Svg> {
+    let (own, lane) = (point.rect, scene.parts.get(point.parent?)?.rect);
     let mut row = scene.parts.iter().filter(|other| other.parent == point.parent && other.rect.y == own.y).map(|other| other.rect);
     let left = own.x - row.clone().filter(|other| other.x < own.x).map(Rect::right).fold(lane.x + NAMES, f32::max) - 10.0;
     let right = if row.all(|other| other.x <= own.x) { lane.right() - own.right() - 10.0 } else { 0.0 };
@@ -82,8 +78,8 @@ fn point_label(scene: &Scene, point: &Part, lang: Lang) -> Option<Svg> {
         return None;
     }
     Some(if right > left {
-        text("dg-mark-label", own.right() + 3.0, y, fit(&words, right, SMALL))
+        text("dg-mark-label", own.right() + 3.0, y, fit(words, right, SMALL))
     } else {
-        text_to("dg-mark-label", own.x - 3.0, y, fit(&words, left, SMALL))
+        text_to("dg-mark-label", own.x - 3.0, y, fit(words, left, SMALL))
     })
 }

@@ -6,21 +6,20 @@ use porthole_base::kind::Kind;
 use porthole_model::node::Node;
 use porthole_model::part::PartId;
 use porthole_model::scope::Reach;
-use porthole_model::topology::Presence;
+use porthole_model::topology::{Presence, Quorum};
 use porthole_session::report::Report;
 
 use crate::architecture::plan::Entry;
-use crate::card::Card;
-use crate::scene::{Caption, Drawn, Health};
+use crate::scene::{Caption, Content, Drawn, Gauge, Health, Part, Texts};
 
 /// kubectl and the address. The address is "not shown" if there is output of kubectl, but none of `cluster-info`.
 pub(crate) fn entry(report: &Report, anything: bool) -> Option<Entry> {
     let cluster = &report.cluster;
-    let kubectl = Card::new(PartId::Kubectl, vec![Caption::Verbatim("kubectl".to_owned())]);
+    let kubectl = Part::new(PartId::Kubectl, Content::Client(Texts::new(Caption::Verbatim("kubectl".to_owned()))));
     let servers = cluster.topology.control_plane.iter().filter(|it| it.api_server.pod().is_some()).count();
     let Some(endpoint) = cluster.endpoints.first().map(|it| &it.value) else {
-        let captions = vec![Caption::EndpointKind { balanced: false }];
-        let endpoint = Card { presence: Drawn::NotShown, health: Health::Unknown, ..Card::new(PartId::Endpoint, captions) };
+        let content = Content::Endpoint { is_balanced: false, address: None };
+        let endpoint = Part { presence: Drawn::NotShown, health: Health::Unknown, ..Part::new(PartId::Endpoint, content) };
         return anything.then_some(Entry { kubectl, endpoint, only: None });
     };
     let own = |(name, node): (&String, &Node)| {
@@ -28,26 +27,21 @@ pub(crate) fn entry(report: &Report, anything: bool) -> Option<Entry> {
     };
     let only = cluster.nodes.iter().find_map(own);
     let address = endpoint.port.map_or_else(|| endpoint.host.clone(), |port| format!("{}:{port}", endpoint.host));
-    let captions = vec![Caption::EndpointKind { balanced: only.is_none() && servers >= 2 }, Caption::Verbatim(address)];
-    Some(Entry { kubectl, endpoint: Card::new(PartId::Endpoint, captions), only })
+    let content = Content::Endpoint { is_balanced: only.is_none() && servers >= 2, address: Some(address) };
+    Some(Entry { kubectl, endpoint: Part::new(PartId::Endpoint, content), only })
 }
 
-pub(crate) fn quorum(report: &Report) -> Card {
+pub(crate) fn gauge(report: &Report, quorum: Quorum) -> Part {
     let topology = &report.cluster.topology;
-    let Some(quorum) = topology.quorum else { return Card::new(PartId::Quorum, Vec::new()) };
     let objects = topology.control_plane.iter().filter_map(|it| match &it.etcd {
         Presence::Seen(pod) | Presence::Absent { expected: pod, .. } => Some(pod.clone()),
         Presence::NotShown => None,
     });
     let health = if quorum.alive < quorum.members { Health::Look } else { Health::Ok };
-    let caption =
-        Caption::Quorum { members: quorum.members, alive: quorum.alive, needed: quorum.needed, spare: quorum.failure_tolerance() };
-    let mut captions = vec![caption];
     // An API server has printed the list, so the states of the members may be out of date.
-    if !quorum.has_majority() {
-        captions.push(Caption::Words(porthole_base::phrase!("quorum may be lost", "可能已失去法定人数")));
-    }
-    Card { health, objects: objects.collect(), ..Card::new(PartId::Quorum, captions) }
+    let warning = (!quorum.has_majority()).then(|| porthole_base::phrase!("quorum may be lost", "可能已失去法定人数"));
+    let gauge = Gauge { members: quorum.members, alive: quorum.alive, needed: quorum.needed, warning };
+    Part { health, objects: objects.collect(), ..Part::new(PartId::Quorum, Content::Gauge(gauge)) }
 }
 
 /// Host and port of `--etcd-servers` on a described API server, if that is the node's own etcd. Only then does it apply to every node.
@@ -63,7 +57,7 @@ pub(crate) fn etcd_address(report: &Report) -> Option<String> {
 }
 
 /// Notes about missing input.
-pub(crate) fn notes(report: &Report) -> Option<Card> {
+pub(crate) fn notes(report: &Report) -> Option<Part> {
     let cluster = &report.cluster;
     let scope = &cluster.scope;
     let mut captions = Vec::new();
@@ -86,5 +80,6 @@ pub(crate) fn notes(report: &Report) -> Option<Card> {
     if cluster.nodes.is_empty() && !cluster.pods.is_empty() {
         captions.push(Caption::NotPasted(Kind::Node));
     }
-    (!captions.is_empty()).then(|| Card { presence: Drawn::NotShown, health: Health::Unknown, ..Card::new(PartId::NotShown, captions) })
+    let mut captions = captions.into_iter();
+    Some(Part::not_shown(Texts::with_details(captions.next()?, captions)))
 }

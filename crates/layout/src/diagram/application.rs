@@ -20,7 +20,6 @@ pub(super) use self::reason::{Reason, add_reason};
 use self::subject::Subject;
 pub(super) use self::subject::only_workload;
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::chips::{GAP, HEADING, PAD, group, words};
 use crate::diagram::fit::{Band, Wants};
 use crate::diagram::focus::Focus;
@@ -30,7 +29,7 @@ use crate::diagram::wires::connect;
 use crate::diagram::{Line, stacked};
 use crate::geometry::{Rect, Size};
 use crate::health::Ranked;
-use crate::scene::{Face, Format, Health, Scene, Shape, Symbol};
+use crate::scene::{Content, Face, Format, Health, Part, Scene, Symbol, Texts};
 
 const STAGES_HEIGHT: f32 = 42.0;
 /// The least width of the stage that fails, which is always named.
@@ -43,10 +42,10 @@ const MIN_WIDTH_WITH_SIDES: f32 = 760.0;
 const DETAILS: [(usize, usize); 8] = [(1, 0), (2, 0), (3, 1), (4, 2), (5, 4), (6, 8), (8, 12), (30, 12)];
 
 struct Application {
-    stages: Vec<Card>,
+    stages: Vec<Part>,
     /// The pods that work, above the one that fails.
     working: Option<Panel>,
-    frame: Card,
+    frame: Part,
     containers: Vec<Panel>,
     /// Entries, Services, the workload and its revisions.
     left: Vec<Panel>,
@@ -93,7 +92,7 @@ pub(super) fn draw(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>
     Some(scene)
 }
 
-fn stages(subject: &Subject<'_>) -> Vec<Card> {
+fn stages(subject: &Subject<'_>) -> Vec<Part> {
     let card = |StageState { name, state, .. }: &StageState| {
         let health = match state {
             State::Done => Health::Ok,
@@ -101,9 +100,10 @@ fn stages(subject: &Subject<'_>) -> Vec<Card> {
             State::Look => Health::Look,
             State::Waits | State::NotShown => Health::Unknown,
         };
-        Card { health, ..Card::new(group("stage", name.en()), vec![words(name.phrase())]) }
+        let content = Content::Card(Face::new(Symbol::Other, Format::Stage), Texts::new(words(name.phrase())));
+        Part { health, ..Part::new(group("stage", name.en()), content) }
     };
-    let mut cards: Vec<Card> = subject.stages.iter().map(card).collect();
+    let mut cards: Vec<Part> = subject.stages.iter().map(card).collect();
     // Success after the stage that fails is that of an earlier attempt or of another container.
     for later in cards.iter_mut().skip_while(|card| card.health != Health::Broken).filter(|card| card.health == Health::Ok) {
         later.health = Health::Unknown;
@@ -119,8 +119,7 @@ impl Application {
         let mut x = 0.0;
         for (at, stage) in self.stages.iter().enumerate() {
             let w = if failing == Some(at) { NAMED_STAGE } else { plain.floor() };
-            let face = Face::new(Symbol::Other, Format::Stage);
-            canvas.add(None, Rect { x, y: 0.0, w, h: STAGES_HEIGHT }, Shape::App(face), stage);
+            canvas.add(None, Rect { x, y: 0.0, w, h: STAGES_HEIGHT }, stage.clone());
             x += w;
         }
         // The inspector lists the stages in words.
@@ -145,7 +144,7 @@ impl Band for Application {
             panel::draw_column(&mut canvas, None, "working", self.working.as_slice(), frame, (1, 1));
             y = canvas.bottom() + GAP;
         }
-        let band = canvas.add(None, Rect { y, ..frame }, Shape::Band, &self.frame);
+        let band = canvas.add(None, Rect { y, ..frame }, self.frame.clone());
         let inner = Rect { x: frame.x + PAD, y: y + HEADING + 4.0, w: w - 2.0 * PAD, h: 0.0 };
         panel::draw_column(&mut canvas, Some(band), "containers", &self.containers, inner, detail);
         canvas.stretch(band, canvas.bottom() + PAD);

@@ -11,7 +11,7 @@ use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{GAP, LOW, grid, group, limited, per_row, words};
 use crate::diagram::focus::Focus;
 use crate::geometry::Rect;
-use crate::scene::{Caption, Drawn, Part, Shape, Symbol};
+use crate::scene::{Caption, Content, Drawn, Part, Symbol};
 
 /// The group of the chips and their heading.
 const ARRIVAL: &str = "arrival";
@@ -48,7 +48,11 @@ pub(super) fn draw(canvas: &mut Canvas, band: usize, node: &str, all: &[ObjectCa
         ..ObjectCard::group(group(ARRIVAL, id), title, Symbol::Group, of)
     };
     let heading = ObjectCard { presence: Drawn::Seen, ..summary(node, words(phrase!("Possible new pods", "可能调度到此")), all) };
-    let first = canvas.add(Some(band), Rect { h: HEADING_HEIGHT, ..area }, Shape::Section, &heading.card());
+    let first = canvas.add(
+        Some(band),
+        Rect { h: HEADING_HEIGHT, ..area },
+        heading.part(Content::Section { title: heading.name.clone(), remark: None }),
+    );
     let columns = per_row(area.w, MIN_CHIP);
     let more = |rest: &[ObjectCard]| summary(&format!("{node}+"), words(phrase!("+{n} more", "另有 {n} 个", n = rest.len())), rest);
     let (mut shown, more) = limited(all, (2 * columns).max(3), more);

@@ -16,11 +16,10 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::records::Record;
 
-use crate::card::Card;
 use crate::diagram::chips::words;
 use crate::diagram::healthy_fold;
 use crate::health::Readiness;
-use crate::scene::{Caption, Drawn, Health, Symbol};
+use crate::scene::{Caption, Content, Drawn, Fold, Health, Part, Symbol, Texts};
 
 /// A group lists this many objects, the most urgent first, so that findings and searches lead to it.
 const MAX_GROUPED_OBJECTS: usize = 400;
@@ -166,8 +165,7 @@ impl ObjectCard {
         }
     }
 
-    /// The name, and then the other texts in the order in which they keep their place on a narrow card.
-    fn captions(&self) -> Vec<Caption> {
+    pub(crate) fn texts(&self) -> Texts {
         let state = match self.state.clone() {
             // The large words replace the STATUS, which often says the same.
             Some(Caption::StatusRestarts(_, count)) if self.brief.is_some() => Some(Caption::Restarts(count, None)),
@@ -178,19 +176,21 @@ impl ObjectCard {
         let mut details = self.details.clone();
         details.extend(self.record.map(|record| Caption::Component(record.id.to_owned())));
         details.order_by_key(|detail| matches!(detail, Caption::Port(_) | Caption::JoinedByName));
-        let mut captions = vec![self.name.clone()];
-        captions.extend(state);
-        captions.extend(missing_pods);
-        captions.extend(self.home.as_ref().map(|namespace| words(phrase!("in {namespace}", "位于 {namespace}", namespace = namespace))));
-        captions.extend(details);
-        captions.extend(ready_pods);
-        captions.extend(self.brief.clone().map(Caption::Reason));
-        captions.extend(self.is_fold.then_some(Caption::Fold(true)));
-        captions
+        let home = self.home.as_ref().map(|namespace| words(phrase!("in {namespace}", "位于 {namespace}", namespace = namespace)));
+        let details = [state, missing_pods, home].into_iter().flatten().chain(details).chain(ready_pods);
+        Texts { reason: self.brief.clone(), fold: self.is_fold.then_some(Fold::Closed), ..Texts::with_details(self.name.clone(), details) }
     }
 
-    /// The form that a scene stores.
-    pub(crate) fn card(&self) -> Card {
-        Card { id: self.id.clone(), captions: self.captions(), health: self.health, presence: self.presence, objects: self.objects.clone() }
+    /// The part that shows it with this content.
+    pub(crate) fn part(&self, content: Content) -> Part {
+        Part { health: self.health, presence: self.presence, objects: self.objects.clone(), ..Part::new(self.id.clone(), content) }
+    }
+
+    pub(crate) fn chip(&self) -> Part {
+        self.part(Content::Chip(self.texts()))
+    }
+
+    pub(crate) fn band(&self) -> Part {
+        self.part(Content::Band(Some(self.texts())))
     }
 }

@@ -5,11 +5,10 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::geometry::{Point, Rect};
 use crate::measure::{BOLD, caption_ems};
-use crate::scene::{Caption, Cells, Health, Part, Scene, Shape};
+use crate::scene::{Caption, Cells, Content, Health, Part, Scene};
 
 /// Height of a chip with one line.
 pub const LOW: f32 = 32.0;
@@ -60,7 +59,7 @@ pub(super) fn grid(canvas: &mut Canvas, parent: Option<usize>, cards: &[&ObjectC
     for row in cards.chunks(columns.max(1)) {
         let h = if row.iter().any(|card| card.is_faulty() && !card.is_fold) { HIGH } else { area.h };
         for (at, card) in row.iter().enumerate() {
-            canvas.add(parent, Rect { x: area.x + at as f32 * (w + GAP), y, w, h }, Shape::Chip, &card.card());
+            canvas.add(parent, Rect { x: area.x + at as f32 * (w + GAP), y, w, h }, card.chip());
         }
         y += h + GAP;
     }
@@ -77,8 +76,8 @@ pub(super) fn limited<T>(cards: &[T], limit: usize, fold: impl FnOnce(&[T]) -> O
 }
 
 /// Draws a band that holds only chips. A single row has the heading beside it.
-pub(super) fn band_of_chips(canvas: &mut Canvas, title: &Card, cards: &[&ObjectCard], area: Rect, columns: usize) -> usize {
-    let band = canvas.add(None, area, Shape::Band, title);
+pub(super) fn band_of_chips(canvas: &mut Canvas, title: &Part, cards: &[&ObjectCard], area: Rect, columns: usize) -> usize {
+    let band = canvas.add(None, area, title.clone());
     let beside = area.w >= NARROW && cards.len() <= columns;
     let margin = if cards.iter().any(|card| card.is_faulty() && !card.is_fold) { (MAX_STRIP - HIGH) / 2.0 } else { GAP };
     let (left, top) = if beside { (HEADING_BESIDE, margin) } else { (PAD, HEADING) };
@@ -122,21 +121,22 @@ pub fn heading_rect(band: &Part) -> Rect {
     if h <= MAX_STRIP + 0.5 {
         return Rect { x: x + TITLE_INSET, y: y + h / 2.0 - 9.0, w: HEADING_BESIDE - TITLE_INSET - 2.0, h: 18.0 };
     }
-    let title = band.captions.first().map_or(0.0, |title| caption_ems(title) * BOLD + PAD);
+    let title = band.texts().map_or(0.0, |heading| caption_ems(&heading.name) * BOLD + PAD);
     Rect { x: x + TITLE_INSET, y: y + 7.0, w: title.min(w - 2.0 * TITLE_INSET), h: 18.0 }
 }
 
 /// Where the line of a band's heading ends: at the band's side, or before a folded chip that shares the line.
 pub fn heading_end(scene: &Scene, band: &Part) -> f32 {
     let line = Rect { x: band.rect.x, w: band.rect.w, ..heading_rect(band) };
-    let chips = scene.parts.iter().filter(|other| matches!(other.shape, Shape::App(_) | Shape::Chip) && other.rect.overlaps(line));
+    let chips =
+        scene.parts.iter().filter(|other| matches!(other.content, Content::Card(..) | Content::Chip(_)) && other.rect.overlaps(line));
     chips.map(|chip| chip.rect.x - GAP / 2.0).fold(line.right() - TITLE_INSET, f32::min)
 }
 
 /// Where the remarks of a band are, at the right end of its heading.
 pub(super) fn remark_rect(scene: &Scene, band: &Part) -> Option<Rect> {
     let (title, end) = (heading_rect(band), heading_end(scene, band));
-    let text: f32 = band.captions.iter().skip(1).map(|remark| caption_ems(remark) * SMALL + PAD).sum();
+    let text: f32 = band.texts()?.remarks().map(|remark| caption_ems(&remark) * SMALL + PAD).sum();
     let w = text.min(end - title.right());
     (w > 0.0).then_some(Rect { x: end - w, w, ..title })
 }

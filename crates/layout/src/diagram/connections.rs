@@ -16,7 +16,7 @@ use crate::diagram::overview;
 use crate::diagram::wires::{Wire, connect, covered_by};
 use crate::geometry::Rect;
 use crate::measure::caption_ems;
-use crate::scene::{Caption, Drawn, Edge, Health, Part, Scene, Shape};
+use crate::scene::{Caption, Content, Drawn, Edge, Health, Part, Scene};
 
 /// One end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -215,7 +215,7 @@ fn proof(scene: &Scene, end: End, (from, to): (&Part, &Part)) -> Option<Text> {
     let node = if matches!(from.id, PartId::Node(_)) { Some(from) } else { from.parent.and_then(|at| scene.parts.get(at)) };
     let is_ready = |it: &Caption| matches!(it, Caption::Verbatim(status) if status.split(',').next() == Some("Ready"));
     let is_configured = |edge: &Edge| joins(edge, from, to) && matches!(edge.purpose, Some(Caption::Talks { is_configured: true, .. }));
-    if end == End::Kubelet && from.health == Health::Ok && node.is_some_and(|it| it.captions.iter().any(is_ready)) {
+    if end == End::Kubelet && from.health == Health::Ok && node.is_some_and(|it| it.details().iter().any(is_ready)) {
         Some(text!("the node is Ready", "节点为 Ready"))
     } else {
         scene.edges.iter().any(is_configured).then_some(text!("the flags give the address", "启动参数给出了地址"))
@@ -279,11 +279,11 @@ fn recorded<'a>(scene: &'a Scene, selected: &'a Part) -> Vec<(&'a Part, &'a Part
 
 /// A label on the upper or lower edge of a part, where it meets no line and no text. The inspector also has its words.
 fn tag(scene: &Scene, part: &Part, label: Text, health: Health) -> Option<Part> {
-    let captions = vec![words(label.phrase())];
-    let w = (captions.iter().map(caption_ems).sum::<f32>() * SMALL).ceil();
-    let text_of = |other: &Part| match other.shape {
-        Shape::Band => heading_rect(other),
-        Shape::Label | Shape::Section => other.rect,
+    let label = words(label.phrase());
+    let w = (caption_ems(&label) * SMALL).ceil();
+    let text_of = |other: &Part| match other.content {
+        Content::Band(_) => heading_rect(other),
+        Content::Label(_) | Content::Section { .. } => other.rect,
         _ => Rect { y: other.rect.y + 8.0, h: other.rect.h - 12.0, ..other.rect },
     };
     let taken: Vec<Rect> = scene.parts.iter().map(text_of).chain(scene.edges.iter().flat_map(covered_by)).collect();
@@ -291,38 +291,26 @@ fn tag(scene: &Scene, part: &Part, label: Text, health: Health) -> Option<Part> 
     let rows = [area.y - 8.0, area.y - 5.0, area.bottom() - 4.0].into_iter();
     let mut places = rows.flat_map(|y| [area.x + 8.0, area.right() - 12.0 - w].map(|x| Rect { x, y, w, h: 12.0 }));
     let rect = places.find(|place| whole.contains(*place) && taken.iter().all(|other| !other.overlaps(*place)))?;
-    let (id, presence) = (group("connection", &scene.parts.len().to_string()), Drawn::Seen);
-    Some(Part {
-        id,
-        parent: None,
-        rect,
-        shape: Shape::Label,
-        health,
-        presence,
-        captions,
-        objects: Vec::new(),
-        focusable: false,
-        cells: None,
-    })
+    Some(Part { rect, health, ..Part::new(group("connection", &scene.parts.len().to_string()), Content::Label(label)) })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::canvas::Canvas;
-    use crate::card::Card;
     use crate::geometry::Size;
+    use crate::scene::Texts;
 
     /// A Ready node with its kubelet, and three components of the control plane.
     fn scene() -> Scene {
         let mut canvas = Canvas::default();
-        let card = |product: &str| Card::new(PartId::Product(product.to_owned()), Vec::new());
+        let card = |product: &str| Part::new(PartId::Product(product.to_owned()), Content::Chip(Texts::default()));
         for (x, product) in [(20.0, "etcd"), (220.0, "kube-apiserver"), (420.0, "kube-scheduler")] {
-            canvas.add(None, Rect { x, y: 20.0, w: 100.0, h: 30.0 }, Shape::Chip, &card(product));
+            canvas.add(None, Rect { x, y: 20.0, w: 100.0, h: 30.0 }, card(product));
         }
-        let node = Card::new(PartId::Node("n1".to_owned()), vec![Caption::Verbatim("Ready".to_owned())]);
-        let node = canvas.add(None, Rect { x: 20.0, y: 120.0, w: 400.0, h: 90.0 }, Shape::Band, &node);
-        canvas.add(Some(node), Rect { x: 30.0, y: 160.0, w: 100.0, h: 30.0 }, Shape::Chip, &card("kubelet"));
+        let node = Part::band_with(PartId::Node("n1".to_owned()), Caption::Name("n1".to_owned()), [Caption::Verbatim("Ready".to_owned())]);
+        let node = canvas.add(None, Rect { x: 20.0, y: 120.0, w: 400.0, h: 90.0 }, node);
+        canvas.add(Some(node), Rect { x: 30.0, y: 160.0, w: 100.0, h: 30.0 }, card("kubelet"));
         Scene { size: Size { w: 600.0, h: 240.0 }, ..canvas.finish() }
     }
 

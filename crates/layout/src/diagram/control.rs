@@ -11,11 +11,10 @@ use porthole_model::part::{PartId, Section};
 use porthole_model::topology::{EtcdLayout, Quorum};
 use porthole_session::report::Report;
 
-use crate::architecture::gather::{entry, etcd_address, quorum};
+use crate::architecture::gather::{entry, etcd_address, gauge};
 use crate::architecture::plan::Entry;
 use crate::architecture::talks::set_edge_purposes;
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{
     GAP, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, grid, group, limited, per_row, strip_width, words,
@@ -28,7 +27,7 @@ use crate::diagram::wires::{Route, Wire};
 use crate::geometry::Rect;
 use crate::health::Ranked;
 use crate::natural::compare_names;
-use crate::scene::{Caption, Drawn, Health, Scene, Shape, Symbol};
+use crate::scene::{Caption, Drawn, Health, Part, Scene, Symbol};
 use crate::site::Site;
 
 const MIN_COLUMN: f32 = 180.0;
@@ -51,7 +50,7 @@ pub(super) const CORE: [(Role, &str, Text); 4] = [
 pub(super) struct ControlPlane {
     entry: Option<Entry>,
     members: Vec<Machine>,
-    quorum: Option<(Card, Quorum)>,
+    quorum: Option<(Part, Quorum)>,
     /// One chip for each component, and one for the nodes.
     strip: Vec<ObjectCard>,
     is_stacked: bool,
@@ -69,7 +68,7 @@ impl ControlPlane {
         members.order_by(|a, b| compare_names(&a.name, &b.name));
         let is_live = !members.is_empty() || !cluster.nodes.is_empty() || cluster.pods.values().any(|it| it.status.is_some());
         let entry = entry(report, is_live);
-        let quorum = topology.quorum.map(|it| (quorum(report), it));
+        let quorum = topology.quorum.map(|it| (gauge(report, it), it));
         let strip = if entry.is_some() { strip(report, &members, quorum.as_ref()) } else { Vec::new() };
         // A single member has no majority to show.
         let quorum = quorum.filter(|(card, it)| it.members > 1 || focus.request.parts.contains(&card.id));
@@ -147,7 +146,7 @@ impl ControlPlane {
     }
 
     fn draw_strip(&self, canvas: &mut Canvas, y: f32, width: f32) {
-        let title = Card::new(group("control-plane", ""), vec![Caption::Section(Section::ControlPlane)]);
+        let title = Part::band(group("control-plane", ""), Caption::Section(Section::ControlPlane));
         let is_one_row = per_row(strip_width(width), 150.0) >= self.strip.len();
         let columns = if is_one_row { self.strip.len() } else { per_row(width - 2.0 * PAD, 150.0).min(self.strip.len() - 1) };
         let mut cards: Vec<&ObjectCard> = self.strip.iter().collect();
@@ -170,7 +169,7 @@ impl ControlPlane {
         let mut columns: Vec<(usize, &Machine, Rect)> = Vec::new();
         for (at, member) in shown.into_iter().enumerate() {
             let x = at as f32 * (w + GAP);
-            let band = canvas.add(None, Rect { x, y: top, w, h: 0.0 }, Shape::Band, &member.node.card());
+            let band = canvas.add(None, Rect { x, y: top, w, h: 0.0 }, member.node.band());
             columns.push((band, member, Rect { x: x + PAD, y: 0.0, w: w - 2.0 * PAD, h: HIGH }));
         }
         let mut y = top + NODE_HEADING;
@@ -186,7 +185,8 @@ impl ControlPlane {
             let mut draw = |(band, member, inner): &(usize, &Machine, Rect)| {
                 let of = member.name.clone();
                 let title = Rect { y: y - 2.0, w: inner.w.min(140.0), h: 18.0, ..*inner };
-                canvas.section(*band, title, &of, Section::EveryNode, None);
+                let id = PartId::Section { of, section: Section::EveryNode };
+                canvas.add(Some(*band), title, Part::section(id, Caption::Section(Section::EveryNode)));
                 let below = member.draw_agents(canvas, *band, Rect { y: y + 20.0, ..*inner }, rows) + GAP;
                 if level > 2 { member.draw_pods(canvas, *band, Rect { y: below, ..*inner }) } else { below }
             };
@@ -210,7 +210,7 @@ impl ControlPlane {
         let mut place = |role: Role, x: f32, y: f32, w: f32, h: f32| {
             for (band, member, inner) in columns {
                 if let Some(card) = member.component(role) {
-                    canvas.add(Some(*band), Rect { x: inner.x + x, y, w, h }, Shape::Chip, &card.card());
+                    canvas.add(Some(*band), Rect { x: inner.x + x, y, w, h }, card.chip());
                 }
             }
             y + h
@@ -237,9 +237,9 @@ impl ControlPlane {
                 (below, place(Role::ControllerManager, 0.0, y, inner, LOW))
             }
         };
-        if let (Some((card, it)), Some((.., last))) = (&self.quorum, columns.last()) {
+        if let (Some((gauge, _)), Some((.., last))) = (&self.quorum, columns.last()) {
             let rect = Rect { x: PAD, y: below_etcd + 14.0, w: last.right() - PAD, h: gauge_height };
-            canvas.add(None, rect, Shape::Gauge { members: it.members, alive: it.alive, needed: it.needed }, card);
+            canvas.add(None, rect, gauge.clone());
         }
         bottom
     }
@@ -276,12 +276,12 @@ fn draw_access(canvas: &mut Canvas, entry: &Entry, width: f32) {
     let (kubectl, gap) = (112.0, if width < NARROW { 24.0 } else { 44.0 });
     let w = (width - kubectl - gap).min(300.0);
     let x = ((width - w) / 2.0).max(kubectl + gap).floor();
-    canvas.add(None, Rect { x: x - gap - kubectl, y: 0.0, w: kubectl, h: HIGH }, Shape::Client, &entry.kubectl);
-    canvas.add(None, Rect { x, y: 0.0, w, h: HIGH }, Shape::Endpoint, &entry.endpoint);
+    canvas.add(None, Rect { x: x - gap - kubectl, y: 0.0, w: kubectl, h: HIGH }, entry.kubectl.clone());
+    canvas.add(None, Rect { x, y: 0.0, w, h: HIGH }, entry.endpoint.clone());
 }
 
 /// One chip for each component on all nodes, and one that opens the nodes.
-fn strip(report: &Report, members: &[Machine], quorum: Option<&(Card, Quorum)>) -> Vec<ObjectCard> {
+fn strip(report: &Report, members: &[Machine], quorum: Option<&(Part, Quorum)>) -> Vec<ObjectCard> {
     let unseen = match hosting(&report.cluster) {
         Some(Hosting::Managed(_) | Hosting::LikelyManaged(_)) => text!("managed", "托管"),
         Some(Hosting::BuiltIn(_)) => text!("built in", "内置"),

@@ -9,7 +9,6 @@ use porthole_model::part::PartId;
 use porthole_session::report::Report;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::application::Reason;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{HEADING, HIGH, LOW, NARROW, PAD, column_width, group, words};
@@ -19,7 +18,7 @@ use crate::diagram::incident_lines::{failure, health_of};
 use crate::diagram::stacked;
 use crate::diagram::wires::{Wire, connect};
 use crate::geometry::{Rect, Size};
-use crate::scene::{Drawn, Head, Health, Scene, Shape, Symbol};
+use crate::scene::{Head, Health, Part, Scene, Symbol, Texts};
 use crate::site::{Site, Whereabouts, whereabouts};
 
 /// A site with its product id, its name and a description of its role.
@@ -83,7 +82,7 @@ pub(super) fn draw(report: &Report, focus: &Focus<'_>, room: Size) -> Scene {
     }
     let root = focus.findings.first().copied().or_else(|| diagnosis.findings.first().map(|it| (it, whereabouts(report, it))));
     let fault = root.and_then(|(finding, place)| Some((finding, place?)));
-    let area = |id: PartId, title: Text, places| Area { title: Some(Card::new(id, vec![words(title.phrase())])), places, fault };
+    let area = |id: PartId, title: Text, places| Area { title: Some(Part::band(id, words(title.phrase()))), places, fault };
     // A cause states its words once.
     let mut places = [CONTROL_PLANE, NODE, APPLICATION, SHARED].into_iter().flatten().chain([&KUBECTL]);
     let has_words = places.any(|place| card(place, fault).brief.is_some());
@@ -129,16 +128,15 @@ impl Band for Notice {
         } else {
             phrase!("(the text does not show where this happens)", "（文本未显示此错误发生在哪里）")
         };
-        let captions = vec![words(phrase!("Generic diagram", "通用示意图")), words(detail)];
-        let card = Card { health: Health::Unknown, presence: Drawn::NotShown, ..Card::new(PartId::NotShown, captions) };
+        let note = Part::not_shown(Texts::with_details(words(phrase!("Generic diagram", "通用示意图")), [words(detail)]));
         let mut canvas = Canvas::default();
-        canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: LOW - 4.0 }, Shape::Chip, &card);
+        canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: LOW - 4.0 }, note);
         canvas
     }
 }
 
 struct Area<'a> {
-    title: Option<Card>,
+    title: Option<Part>,
     places: &'a [Place],
     fault: Option<(&'a Finding, Whereabouts)>,
 }
@@ -165,7 +163,7 @@ impl Band for Area<'_> {
 
     fn draw(&self, level: usize, width: f32) -> Canvas {
         let mut canvas = Canvas::default();
-        let band = self.title.as_ref().map(|it| canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, Shape::Band, it));
+        let band = self.title.as_ref().map(|it| canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, it.clone()));
         let (columns, gap) = if width < NARROW { (2, 20.0) } else { (4, 36.0) };
         let is_tall = level > 1 && column_width(width - 2.0 * TALL_PAD, columns, gap) >= Head::MIN_TALL_WIDTH;
         let (head, h, pad) = match level {

@@ -9,7 +9,6 @@ use porthole_model::component::Role;
 
 use crate::architecture::gather::notes;
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::application::Reason;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{group, words};
@@ -27,7 +26,7 @@ use crate::diagram::wires::connect;
 use crate::diagram::{Line, Survey, ghost, incident_lines, node_groups, stacked};
 use crate::geometry::Size;
 use crate::health::Ranked;
-use crate::scene::{Scene, Symbol};
+use crate::scene::{Part, Scene, Symbol};
 use crate::site::Site;
 
 /// The rows of a shelf. The cluster level has the rest.
@@ -71,7 +70,7 @@ pub(super) fn draw(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, 
 
 fn workers<'a>(report: &Ranked<'_>, survey: &'a Survey, focus: &Focus<'_>, on_nodes: &OnNodes<'_>) -> Machines<'a> {
     let name = if survey.members.is_empty() { phrase!("Nodes", "节点") } else { phrase!("Worker nodes", "工作节点") };
-    let title = Card::new(group("nodes", ""), vec![words(name)]);
+    let title = Part::band(group("nodes", ""), words(name));
     let named = focus.is_opened(&all_nodes()).then_some(MAX_NAMED);
     Machines::new(report, focus, on_nodes, title, survey.workers.iter().collect(), (MAX_PANELS, named))
 }
@@ -80,7 +79,7 @@ fn workloads(id: &str, title: Phrase, items: &[&Item]) -> Shelf {
     let mut cards: Vec<ObjectCard> = items.iter().map(|item| item.away_from_home()).collect();
     cards.order_by_key(ObjectCard::urgency);
     let fold = if id == "+" { group("namespace", "+") } else { group("services", "-") };
-    Shelf { title: Card::new(group("workloads", id), vec![words(title)]), cards, fold }
+    Shelf { title: Part::band(group("workloads", id), words(title)), cards, fold }
 }
 
 /// A lesson asks about every add-on, and a picture without an incident or a height limit has room for all.

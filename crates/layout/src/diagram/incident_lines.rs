@@ -13,7 +13,7 @@ use crate::diagram::card::nodes::kubelet_id;
 use crate::diagram::chips::{group, words};
 use crate::diagram::focus::Focus;
 use crate::diagram::wires::{Wire, part_of};
-use crate::scene::{Drawn, Health, Part, Scene, Shape};
+use crate::scene::{Drawn, Health, Part, Scene};
 use crate::site::{Site, Whereabouts, of_object};
 
 /// More lines than these would hide the picture.
@@ -68,7 +68,7 @@ pub(super) fn add(report: &Report, focus: &Focus<'_>, scene: &mut Scene, wires: 
         let is_joined = wires.iter().any(|it| it.joins(&from.id, &to.id));
         // The control plane has its own lines, and a folded chip represents too many objects to be an endpoint.
         let is_own = is_inside_node(from) && !matches!(&from.id, PartId::Component { product, .. } if product == "kubelet");
-        let is_folded = matches!(from.id, PartId::Group { .. }) && !matches!(from.shape, Shape::App(_));
+        let is_folded = matches!(from.id, PartId::Group { .. }) && !from.is_card();
         if wires.len() < limit && !is_joined && !is_own && !is_folded && !from.rect.overlaps(to.rect) {
             wires.push(Wire { label, purpose: Some(purpose), ..Wire::new(&from.id, &to.id, Health::Broken) });
         }

@@ -4,11 +4,10 @@ use porthole_explain::journey::{Actor, Hop, Journey};
 use porthole_model::part::PartId;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::chips::{HEADING, HIGH, PAD, group, words};
 use crate::diagram::wires::{Wire, connect};
 use crate::geometry::{Rect, Size};
-use crate::scene::{Drawn, Face, Format, Health, Scene, Shape, Symbol};
+use crate::scene::{Content, Drawn, Face, Format, Health, Part, Scene, Symbol, Texts};
 
 const CARD_WIDTH: f32 = 172.0;
 const COLUMN_PITCH: f32 = 204.0;
@@ -52,23 +51,23 @@ pub fn draw(journey: &Journey, earlier: &[Hop], current: &[Hop], is_narrow: bool
             Some(Rect { x: MARGIN + column * COLUMN_PITCH, y, w: CARD_WIDTH, h: HIGH })
         }
     };
-    let neutral = |id, captions| Card { health: Health::Unknown, ..Card::new(id, captions) };
+    let neutral = |part| Part { health: Health::Unknown, ..part };
     let mut canvas = Canvas::default();
     for area in &journey.areas {
         let stations: Vec<_> = area.stations.iter().filter_map(|station| Some((station, rect_of(station.actor)?))).collect();
         let frame = frame_around(stations.iter().map(|(_, rect)| *rect)).filter(|_| !area.title.en.is_empty());
-        let band =
-            frame.map(|rect| canvas.add(None, rect, Shape::Band, &neutral(group("area", &area.title.en), vec![words(area.title.clone())])));
+        let band = frame.map(|rect| canvas.add(None, rect, neutral(Part::band(group("area", &area.title.en), words(area.title.clone())))));
         for (station, rect) in stations {
-            let mut card = neutral(part_of(station.actor), vec![words(station.name.clone()), words(station.label.clone())]);
-            let mut shape = Shape::App(Face::new(Symbol::of_product(place(station.actor).2), Format::Card));
+            let texts = Texts::with_details(words(station.name.clone()), [words(station.label.clone())]);
+            let face = Face::new(Symbol::of_product(place(station.actor).2), Format::Card);
+            let content = if station.actor == Actor::Kubectl { Content::Client(texts) } else { Content::Card(face, texts) };
+            let mut card = neutral(Part::new(part_of(station.actor), content));
             match station.actor {
-                Actor::Kubectl => shape = Shape::Client,
                 Actor::NewPod if earlier.iter().all(|hop| hop.from != Actor::Scheduler) => continue,
                 Actor::NewPod if earlier.iter().chain(current).all(|hop| hop.to != Actor::NewPod) => card.presence = Drawn::NotShown,
                 _ => {}
             }
-            canvas.add(band, rect, shape, &card);
+            canvas.add(band, rect, card);
         }
     }
     let size = Size { w: canvas.right() + MARGIN, h: canvas.bottom() + 2.0 };

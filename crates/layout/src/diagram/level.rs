@@ -9,7 +9,7 @@ use porthole_model::part::PartId;
 use crate::diagram::chips::group;
 use crate::diagram::{DiagramRequest, overview};
 use crate::objects::object_ref;
-use crate::scene::{Part, Scene, Shape};
+use crate::scene::{Content, Part, Scene};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Level {
@@ -101,20 +101,20 @@ impl Level {
             }
             id => Self::of_chip(id),
         };
-        scene.parts.iter().filter(|part| part.shape == Shape::Band && part.parent.is_none()).find_map(of_band).or(Some(Self::Nodes))
+        scene.parts.iter().filter(|part| part.is_band() && part.parent.is_none()).find_map(of_band).or(Some(Self::Nodes))
     }
 
     /// The level that a part of this one opens into.
     pub fn below(&self, part: &Part) -> Option<Self> {
-        let level = match (&part.id, part.shape) {
-            (id @ PartId::Group { .. }, Shape::Band) if part.parent.is_some() => Self::of_chip(id)?,
+        let level = match (&part.id, &part.content) {
+            (id @ PartId::Group { .. }, Content::Band(_)) if part.parent.is_some() => Self::of_chip(id)?,
             (PartId::Node(_), _) => Self::Nodes,
             (PartId::Product(id), _) if porthole_model::products::product(id)?.role.is_core() => Self::Nodes,
             (PartId::Product(id), _) => Self::Product(id.clone()),
-            (PartId::Pod(id), Shape::App(face)) if face.symbol.is_workload() && part.presence == crate::scene::Drawn::Seen => {
+            (PartId::Pod(id), Content::Card(face, _)) if face.symbol.is_workload() && part.presence == crate::scene::Drawn::Seen => {
                 Self::Workload(id.clone())
             }
-            (PartId::Pod(id), Shape::Chip) if id.kind == Kind::Pod => Self::Workload(id.clone()),
+            (PartId::Pod(id), Content::Chip(_)) if id.kind == Kind::Pod => Self::Workload(id.clone()),
             _ => return None,
         };
         let is_open = matches!(self, Self::Workload(id) if part.objects.contains(id));

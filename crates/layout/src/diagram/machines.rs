@@ -12,7 +12,6 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::{ObjectCard, nodes};
 use crate::diagram::chips::{
     GAP, HEADING, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, grid, group, limited, per_row, squares, strip_width,
@@ -25,7 +24,7 @@ use crate::diagram::{arrivals, ghost};
 use crate::geometry::Rect;
 use crate::health::{Ranked, Readiness, pod_health};
 use crate::nodes::capacity::{Meter, meters};
-use crate::scene::{Caption, Face, Head, Health, Shape};
+use crate::scene::{Caption, Content, Face, Head, Health, Part};
 
 const MIN_PANEL: f32 = 225.0;
 const MIN_AGENT: f32 = 135.0;
@@ -128,8 +127,9 @@ impl Machine {
     /// Draws the requests as bars, a square for each pod, and the pods that could arrive. Returns the lower edge, with a gap.
     pub(crate) fn draw_pods(&self, canvas: &mut Canvas, band: usize, mut area: Rect) -> f32 {
         for meter in self.meters.iter().filter(|meter| meter.resource != "pods") {
-            let card = Card { health: meter.health(), ..Card::new(group(meter.resource, &self.name), vec![meter.caption.clone()]) };
-            canvas.add(Some(band), Rect { h: Face::LINE, ..area }, Shape::Meter { permille: meter.permille }, &card);
+            let content = Content::Meter { label: meter.caption.clone(), permille: meter.permille };
+            let part = Part { health: meter.health(), ..Part::new(group(meter.resource, &self.name), content) };
+            canvas.add(Some(band), Rect { h: Face::LINE, ..area }, part);
             area.y += Face::LINE + 2.0;
         }
         let y = if self.pods.is_empty() { area.y } else { squares(canvas, band, self.pods.clone(), area) + GAP - 3.0 };
@@ -148,7 +148,7 @@ pub(super) struct Machines<'a> {
     panels: Vec<Machine>,
     /// All nodes, in the same order.
     cards: Vec<&'a ObjectCard>,
-    title: Card,
+    title: Part,
     /// How many nodes without a panel have their name; `None` while the band is folded.
     named: Option<usize>,
     wants: Wants,
@@ -160,7 +160,7 @@ impl<'a> Machines<'a> {
         report: &Ranked<'_>,
         focus: &Focus<'_>,
         on_nodes: &OnNodes<'_>,
-        title: Card,
+        title: Part,
         mut cards: Vec<&'a ObjectCard>,
         (max_panels, named): (usize, Option<usize>),
     ) -> Self {
@@ -202,7 +202,7 @@ impl<'a> Machines<'a> {
         let mut drawn = Vec::new();
         for (at, machine) in row.iter().enumerate() {
             let x = area.x + at as f32 * (area.w + GAP);
-            let panel = canvas.add(Some(band), Rect { x, ..area }, Shape::Band, &machine.node.card());
+            let panel = canvas.add(Some(band), Rect { x, ..area }, machine.node.band());
             let mut inner = Rect { x: x + PAD, y: area.y + NODE_HEADING, w: area.w - 2.0 * PAD, h: 0.0 };
             if all_agents || machine.rank.is_some() {
                 inner.y = machine.draw_agents(canvas, panel, inner, if all_agents { 3 } else { 1 }) + GAP;
@@ -226,7 +226,7 @@ impl<'a> Machines<'a> {
         if rest.is_empty() {
             return area.y;
         }
-        let chip = canvas.add(Some(band), area, Shape::Chip, &self.more(rest).card());
+        let chip = canvas.add(Some(band), area, self.more(rest).chip());
         if !has_squares || rest.len() <= MAX_DETAILED {
             return area.bottom() + GAP;
         }
@@ -253,7 +253,7 @@ impl Band for Machines<'_> {
             band_of_chips(&mut canvas, &self.title, &cards, area, columns);
             return canvas;
         }
-        let band = canvas.add(None, area, Shape::Band, &self.title);
+        let band = canvas.add(None, area, self.title.clone());
         let inner = width - 2.0 * PAD;
         let columns = per_row(inner, MIN_PANEL).min(self.panels.len()).max(1);
         let all_agents = self.cards.len() <= MAX_DETAILED && level >= self.wants.max_level;

@@ -32,7 +32,6 @@ use porthole_model::records::naming_record;
 
 pub(super) use self::inventory::Inventory;
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::chips::{group, words};
 use crate::diagram::fit::{Band, Wants};
 use crate::diagram::focus::Focus;
@@ -47,7 +46,7 @@ use crate::diagram::wires::{Wire, connect};
 use crate::diagram::{Line, ghost, stacked};
 use crate::geometry::Size;
 use crate::health::Ranked;
-use crate::scene::{Caption, Drawn, Health, Scene};
+use crate::scene::{Caption, Drawn, Health, Part, Scene};
 
 /// How many plans are tried.
 const MAX_PLANS: usize = 13;
@@ -57,7 +56,7 @@ const MAX_OPENED: usize = 200;
 pub(super) const MAX_SMALL: usize = 16;
 
 pub(super) struct Map {
-    heading: Card,
+    heading: Part,
     selection: Selection,
     /// The positions of its cards in the inventory, in order.
     pub members: Vec<usize>,
@@ -121,7 +120,7 @@ impl Map {
         let mut members = members.into_iter().collect();
         known::connect(&mut all, &mut members, false);
         known::call_webhook(&mut all, &mut members);
-        Self::new(&all, focus, Card::new(group("namespace", name), vec![title]), name, own, &members)
+        Self::new(&all, focus, Part::band(group("namespace", name), title), name, own, &members)
     }
 
     /// Puts it inside a part of the cluster level. The API server has its card in the control plane there, so its arrows lead to that.
@@ -156,7 +155,7 @@ impl Map {
         let mut members = members.into_iter().collect();
         known::connect(&mut all, &mut members, true);
         let named = naming_record(id, records.into_iter().map(Some));
-        let heading = Card::new(group("product", id), vec![Caption::Product(named.to_owned()), Caption::Component(named.to_owned())]);
+        let heading = Part::band_with(group("product", id), Caption::Product(named.to_owned()), [Caption::Component(named.to_owned())]);
         let wire = known::call_api_server(&mut all, &own, &mut members, &heading.id);
         // Other workloads are no parts of the product, even in its namespace.
         for at in members.iter().filter(|at| own.binary_search(at).is_err()) {
@@ -167,9 +166,9 @@ impl Map {
         Some(Self { wires: wire.into_iter().collect(), ..Self::new(&all, focus, heading, &namespace, &own, &members) })
     }
 
-    fn new(all: &Inventory, focus: &Focus<'_>, mut heading: Card, namespace: &str, own: &[usize], members: &[usize]) -> Self {
+    fn new(all: &Inventory, focus: &Focus<'_>, mut heading: Part, namespace: &str, own: &[usize], members: &[usize]) -> Self {
         let selection = Selection::new(all, namespace, members, focus);
-        heading.captions.extend(panel::summary(own.iter().filter_map(|at| all.items.get(*at)).map(|item| &**item)));
+        heading.add_details(panel::summary(own.iter().filter_map(|at| all.items.get(*at)).map(|item| &**item)));
         let elsewhere = all.items.iter().enumerate().filter(|(at, _)| members.binary_search(at).is_err()).map(|(_, item)| &**item);
         let is_unfolded = focus.request.height == 0 || ["workloads", "victims"].iter().any(|by| focus.is_opened(&group(by, namespace)));
         let others = Line::other_workloads(elsewhere, &Level::Cluster);
@@ -192,7 +191,7 @@ impl Map {
             && !is_live(&report.cluster)
             && !self.selection.arrows.iter().any(|arrow| is_workload(arrow.from) && is_workload(arrow.to))
         {
-            self.heading.captions.push(words(phrase!("the text names no calls between them", "文本未写明它们之间的调用")));
+            self.heading.add_details([words(phrase!("the text names no calls between them", "文本未写明它们之间的调用"))]);
         }
         let (close, note) = (Line::close(focus.request), Line::note(report, focus));
         let absent = areas::services(ghost::card(focus).into_iter().collect());

@@ -4,18 +4,16 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_diagnose::command::Command;
-use porthole_model::part::PartId;
 use porthole_model::query::pods::pod_status;
 use porthole_session::report::Report;
 
 use crate::architecture::gather::notes;
-use crate::card::Card;
 use crate::diagram::chips::words;
 use crate::diagram::focus::Focus;
-use crate::scene::{Caption, Drawn, Health};
+use crate::scene::{Caption, Part, Texts};
 
 /// Beside nodes, it matters more that the pods are only those of some namespaces.
-pub(super) fn note(report: &Report, focus: &Focus<'_>) -> Option<Card> {
+pub(super) fn note(report: &Report, focus: &Focus<'_>) -> Option<Part> {
     let cluster = &report.cluster;
     if !cluster.nodes.is_empty() && (cluster.pods.is_empty() || !cluster.scope.covers_all(&Kind::Pod)) {
         return notes(report);
@@ -38,7 +36,6 @@ pub(super) fn note(report: &Report, focus: &Focus<'_>) -> Option<Card> {
     Some(card(gain, &Command::parse(command).for_user(cluster, None).render()))
 }
 
-fn card(gain: Phrase, command: &str) -> Card {
-    let captions = vec![words(gain), Caption::Verbatim(command.to_owned())];
-    Card { presence: Drawn::NotShown, health: Health::Unknown, ..Card::new(PartId::NotShown, captions) }
+fn card(gain: Phrase, command: &str) -> Part {
+    Part::not_shown(Texts::with_details(words(gain), [Caption::Verbatim(command.to_owned())]))
 }

@@ -8,7 +8,6 @@ use porthole_model::node::Node;
 use porthole_model::node_group;
 use porthole_model::part::PartId;
 
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::group;
 use crate::diagram::focus::Focus;
@@ -17,7 +16,7 @@ use crate::diagram::on_nodes::OnNodes;
 use crate::health::Ranked;
 use crate::natural::compare_names;
 use crate::request::Grouping;
-use crate::scene::Caption;
+use crate::scene::{Caption, Part};
 
 /// A property with more values does not group the nodes.
 const MAX_GROUPS: usize = 100;
@@ -65,7 +64,7 @@ pub(super) fn bands<'a>(
         let small = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         let ready = (!states.is_empty()).then(|| small(states.iter().filter(|is_ready| **is_ready).count()));
         let name = if value.is_empty() { Caption::NoValue(grouping) } else { Caption::Name(value.clone()) };
-        let title = Card::new(group(grouping.as_str(), &value), vec![name, Caption::NodesReady(small(cards.len()), ready)]);
+        let title = Part::band_with(group(grouping.as_str(), &value), name, [Caption::NodesReady(small(cards.len()), ready)]);
         bands.push(Machines::new(report, focus, on_nodes, title, cards, shares));
     }
     Some(bands)

@@ -17,7 +17,7 @@ use crate::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::diagram::overview::areas;
 use crate::diagram::{application, generic};
 use crate::health::Ranked;
-use crate::scene::{Caption, Drawn, Part, Scene, Shape};
+use crate::scene::{Drawn, Part, Scene};
 use crate::site::Site;
 
 /// The levels to try. The first that shows every step of the incident is drawn, or else the last. `None` is the generic diagram.
@@ -135,7 +135,7 @@ pub(super) fn failing_product(inventory: &Inventory) -> Option<Level> {
 
 /// Whether every step of the open incident has a card or a row of its own. On the cluster level, its victims may be counted in their tiles.
 pub(super) fn shows_steps(scene: &Scene, focus: &Focus<'_>) -> bool {
-    let is_unfolded = |part: &&Part| matches!(part.shape, Shape::App(_)) && !matches!(part.captions.last(), Some(Caption::Fold(_)));
+    let is_unfolded = |part: &&Part| part.is_card() && !part.is_fold();
     let entries = focus.incident.into_iter().flat_map(|incident| &incident.affected).filter(|id| id.kind == Kind::Ingress).take(1);
     let needed = if Level::of_scene(scene) == Some(Level::Cluster) { 1 } else { usize::MAX };
     let subjects = focus.findings.iter().take(needed).filter_map(|(finding, _)| finding.objects().find(|id| id.kind != Kind::Cluster));

@@ -4,12 +4,11 @@ use porthole_base::order::SharedSort;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
-use crate::card::Card;
 use crate::diagram::chips::{SMALL, group, heading_rect, remark_rect};
 use crate::diagram::router::Router;
 use crate::geometry::{Point, Rect};
 use crate::measure::{HEAVY, caption_ems};
-use crate::scene::{Caption, Edge, Health, Part, Scene, Shape};
+use crate::scene::{Caption, Content, Edge, Health, Part, Scene};
 
 /// Maximum number of routed lines in one diagram.
 const MAX_WIRES: usize = 120;
@@ -59,13 +58,13 @@ pub(super) fn part_of<'a>(scene: &'a Scene, object: &ObjectRef) -> Option<&'a Pa
 
 /// Adds a line for each wire whose ends were drawn.
 pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
-    let obstacle = |it: &Part| if it.shape == Shape::Band { heading_rect(it) } else { it.rect };
+    let obstacle = |it: &Part| if it.is_band() { heading_rect(it) } else { it.rect };
     let mut taken: Vec<Rect> = scene.parts.iter().map(obstacle).collect();
-    taken.extend(scene.parts.iter().filter(|it| it.shape == Shape::Band).filter_map(cells_rect));
-    taken.extend(scene.parts.iter().filter(|it| it.shape == Shape::Band && it.parent.is_none()).filter_map(|it| remark_rect(scene, it)));
+    taken.extend(scene.parts.iter().filter(|it| it.is_band()).filter_map(cells_rect));
+    taken.extend(scene.parts.iter().filter(|it| it.is_band() && it.parent.is_none()).filter_map(|it| remark_rect(scene, it)));
     let limit = scene.edges.len() + MAX_WIRES;
     let mut router = Router::new(taken.clone(), scene.size);
-    scene.parts.iter().filter(|it| it.shape == Shape::Band).for_each(|it| router.avoid_border(it.rect));
+    scene.parts.iter().filter(|it| it.is_band()).for_each(|it| router.avoid_border(it.rect));
     let rect_of = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.rect);
     // Straight lines come first, so that the others go around them.
     wires.sort_by_cached_key(|it| {
@@ -102,9 +101,7 @@ pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
             continue;
         }
         taken.push(rect);
-        let Card { id, captions, presence, objects, .. } = Card::new(group("label", &at.to_string()), vec![label.clone()]);
-        let (shape, health) = (Shape::Label, edge.health);
-        scene.parts.push(Part { id, parent: None, rect, shape, health, presence, captions, objects, focusable: false, cells: None });
+        scene.parts.push(Part { rect, health: edge.health, ..Part::new(group("label", &at.to_string()), Content::Label(label.clone())) });
     }
 }
 

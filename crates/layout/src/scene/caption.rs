@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::edge_purpose::EdgePurpose;
 use crate::request::Grouping;
-use crate::scene::{Face, Setting};
 
 /// The content of a caption. The painter puts it into words in the user's language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -103,8 +102,6 @@ pub enum Caption {
         /// Whether the text ends at the incident's line instead of beginning there.
         before: bool,
     },
-    /// Whether an area is folded, drawn as an icon beside its name.
-    Fold(bool),
     /// "the text does not name their namespace".
     NamespaceNotTold,
     /// The number of workloads.
@@ -138,10 +135,6 @@ pub enum Caption {
     Component(String),
     /// "Service inferred from its name".
     JoinedByName,
-    /// A line of a panel on the application level.
-    Setting(Box<Setting>),
-    /// Why the cause of an incident fails, in a few large words.
-    Reason(Phrase),
 }
 
 impl Caption {
@@ -150,16 +143,9 @@ impl Caption {
         matches!(self, Self::ReadyOf(ready, all) | Self::PodsReady(ready, all) if ready == all)
     }
 
-    /// The height that it adds to a card of this width; 0 if it shares the line below the name.
-    pub fn own_height(&self, width: f32) -> f32 {
-        match self {
-            Self::Reason(words) => {
-                let lines = |words: &str| Face::reason_lines(words, width).map_or(2, |lines| lines.len());
-                lines(&words.en).max(lines(&words.zh)) as f32 * Face::REASON_LINE + 6.0
-            }
-            Self::CpuRequests(_) | Self::MemoryRequests(_) => Face::LINE,
-            _ => 0.0,
-        }
+    /// The percentage of a detail that is drawn as a bar, on a line of its own.
+    pub fn bar_percent(&self) -> Option<u32> {
+        if let Self::CpuRequests(percent) | Self::MemoryRequests(percent) = self { Some(*percent) } else { None }
     }
 }
 

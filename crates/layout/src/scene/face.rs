@@ -1,5 +1,6 @@
 //! How a card looks, on any level.
 
+use porthole_base::i18n::Phrase;
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::records::drawn_role;
@@ -8,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use crate::diagram::chips::HIGH;
 use crate::geometry::{Point, Rect};
 use crate::measure::{BOLD, HEAVY, ems, truncate_to_width, wrap};
-use crate::scene::{Caption, Cells, Health};
+use crate::scene::{Caption, Cells, Health, Texts};
 
-/// The look of a card. Its first caption is its name.
+/// The look of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Face {
     pub symbol: Symbol,
@@ -145,18 +146,24 @@ impl Face {
     }
 
     /// The height of a panel above its settings.
-    pub fn panel_head(captions: &[Caption], width: f32) -> f32 {
-        let second_line = if Self::wrapped_name(captions, width).is_some() { Self::LINE } else { 0.0 };
-        if captions.iter().any(|caption| matches!(caption, Caption::Reason(_))) {
+    pub fn panel_head(texts: &Texts, width: f32) -> f32 {
+        let second_line = if Self::wrapped_name(texts, width).is_some() { Self::LINE } else { 0.0 };
+        if texts.reason.is_some() {
             return second_line + HIGH + 38.0;
         }
-        second_line + if matches!(captions.get(1), Some(Caption::Setting(_))) { Self::SMALL } else { HIGH }
+        second_line + if texts.details.is_empty() && !texts.settings.is_empty() { Self::SMALL } else { HIGH }
     }
 
     /// The two lines of a panel's name, if it needs them.
-    pub fn wrapped_name(captions: &[Caption], width: f32) -> Option<[String; 2]> {
-        let Some(Caption::Name(name)) = captions.first() else { return None };
+    pub fn wrapped_name(texts: &Texts, width: f32) -> Option<[String; 2]> {
+        let Caption::Name(name) = &texts.name else { return None };
         Head::Wrapped.title_lines(name, width, 1).try_into().ok()
+    }
+
+    /// The height that the large words add to a card of this width.
+    pub(crate) fn reason_height(words: &Phrase, width: f32) -> f32 {
+        let lines = |words: &str| Self::reason_lines(words, width).map_or(2, |lines| lines.len());
+        lines(&words.en).max(lines(&words.zh)) as f32 * Self::REASON_LINE + 6.0
     }
 
     /// The large words in lines, for a card of this width. `None` if they need more than two, and must be smaller.

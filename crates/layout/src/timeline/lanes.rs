@@ -12,12 +12,11 @@ use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 
-use crate::card::Card;
 use crate::health::{Ranked, node_health, object_health, pod_health};
 use crate::measure::mono_ems;
 use crate::request::LayoutRequest;
 use crate::request::is_wanted;
-use crate::scene::{Caption, Health};
+use crate::scene::{Caption, Content, Health, Part};
 use crate::timeline::axis::Axis;
 use crate::timeline::marks;
 
@@ -38,17 +37,17 @@ impl Lane {
         (12.0 + tracks as f32 * marks::TRACK).max(40.0)
     }
 
-    /// The card at its start, before layout.
-    pub(crate) fn card(&self, report: &Ranked<'_>) -> Card {
+    /// The lane before layout.
+    pub(crate) fn part(&self, report: &Ranked<'_>) -> Part {
         let id = &self.id;
         let kind = id.kind.name();
         let detail = id.namespace.as_ref().map_or_else(|| kind.to_owned(), |namespace| format!("{kind} · {namespace}"));
         let first = self.members.first().unwrap_or(id);
         let part = if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(first.clone()) };
-        Card {
+        Part {
             health: self.health(report),
             objects: self.members.clone(),
-            ..Card::new(part, vec![Caption::Name(shorten_name(&id.name)), Caption::Verbatim(detail)])
+            ..Part::new(part, Content::Lane { name: Caption::Name(shorten_name(&id.name)), kind: Caption::Verbatim(detail) })
         }
     }
 

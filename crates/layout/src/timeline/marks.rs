@@ -6,8 +6,7 @@ use porthole_base::time::Stamp;
 use porthole_model::moment::{Grade, Moment, MomentKind};
 use porthole_model::part::PartId;
 
-use crate::card::Card;
-use crate::scene::{Caption, Health};
+use crate::scene::{Caption, Content, Health, Part, Texts};
 use crate::timeline::axis::Axis;
 use crate::timeline::lanes::Lane;
 
@@ -31,7 +30,7 @@ pub(crate) struct Mark {
     /// Its row in the lane.
     pub track: usize,
     /// What it represents.
-    pub card: Card,
+    pub part: Part,
 }
 
 impl Mark {
@@ -89,8 +88,8 @@ pub(crate) fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
     // If two spans start and end together, one represents both.
     let mut have: Vec<PartId> = Vec::new();
     marks.retain(|it| {
-        !have.contains(&it.card.id) && {
-            have.push(it.card.id.clone());
+        !have.contains(&it.part.id) && {
+            have.push(it.part.id.clone());
             true
         }
     });
@@ -105,18 +104,18 @@ fn mark(lane: &Lane, group: Group<'_>, track: usize, end: Stamp) -> Option<Mark>
     let is_quotable = matches!(worst.what, MomentKind::Log(_)) && !worst.message.is_empty();
     let what =
         if is_quotable { Caption::Verbatim(truncate(&worst.message, MAX_QUOTED_CHARS)) } else { Caption::Happened(worst.what.clone()) };
-    let mut captions = vec![what];
+    let mut details = Vec::new();
     if worst.count > 1 {
-        captions.push(Caption::Times(worst.count));
+        details.push(Caption::Times(worst.count));
     }
     if let Some(more) = u32::try_from(group.of.len() - 1).ok().filter(|it| *it > 0) {
-        captions.push(Caption::More(more));
+        details.push(Caption::More(more));
     }
     let lasting = group.right > group.x;
-    captions.push(if lasting { Caption::Between(end.0 - from.0, end.0 - to.0) } else { Caption::Ago(end.0 - to.0) });
+    details.push(if lasting { Caption::Between(end.0 - from.0, end.0 - to.0) } else { Caption::Ago(end.0 - to.0) });
     let id = PartId::Moment { of: lane.members.get(*member)?.clone(), from, to, lasting };
-    let card = Card { health: health(worst.grade), ..Card::new(id, captions) };
-    Some(Mark { x: group.x, w: group.right - group.x, track, card })
+    let part = Part { health: health(worst.grade), ..Part::new(id, Content::Mark(Texts::with_details(what, details))) };
+    Some(Mark { x: group.x, w: group.right - group.x, track, part })
 }
 
 /// The health shown for an event.

@@ -12,10 +12,9 @@ use porthole_model::part::PartId;
 use porthole_session::report::Report;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::geometry::Rect;
 use crate::measure::{DETAIL, caption_ems};
-use crate::scene::{Caption, Health, Shape};
+use crate::scene::{Caption, Content, Health, Part};
 use crate::timeline::axis::{Axis, WIDTH};
 use crate::timeline::lanes::{Lane, findings};
 use crate::timeline::{LEFT, PAD};
@@ -68,6 +67,6 @@ impl Sign {
         let w = if before { wanted.min(LEFT + x) } else { wanted };
         let rect = Rect { x: LEFT + if before { x - w } else { x }, y: top, w, h: bottom - top };
         let id = PartId::Group { by: "first-sign".to_owned(), name: self.incident.to_string() };
-        canvas.add(None, rect, Shape::Tick, &Card { health: self.health, ..Card::new(id, vec![caption(before)]) });
+        canvas.add(None, rect, Part { health: self.health, ..Part::new(id, Content::Tick { label: caption(before), clock: None }) });
     }
 }

@@ -1,13 +1,6 @@
 //! The ports of a Service, from any output format.
 
-use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Other;
-use porthole_model::object_ref::ObjectRef;
-use porthole_model::part::PartId;
-
-use crate::card::Card;
-use crate::health::{Ranked, object_health};
-use crate::scene::{Caption, Health};
 
 /// Its own ports: `80, 53/UDP`.
 pub(crate) fn ports(it: &Other) -> Option<String> {
@@ -31,31 +24,6 @@ pub(crate) fn node_ports(it: &Other) -> String {
             .map(|it| it.value.lines().filter_map(|line| line.split_whitespace().last()).map(|port| own(port).0).collect())
     };
     of_cell.or_else(of_line).unwrap_or_else(|| numbered(it, "nodePort")).join(", ")
-}
-
-/// The card for the access from outside that a Service provides by itself.
-pub(crate) fn exposure(report: &Ranked<'_>, it: &Other) -> Option<Card> {
-    let kind = it.at("spec.type")?.value.as_str();
-    let product = match kind {
-        "LoadBalancer" => "load-balancer",
-        "NodePort" => "node-port",
-        _ => return None,
-    };
-    let address = it.at("status.loadBalancer.ingress").map(|it| it.value.as_str());
-    // Only a table prints `<pending>`. Elsewhere, the address may have been cut from the text.
-    let is_in_fault = report.findings_about(&it.id).any(|finding| finding.severity > Severity::Info);
-    let pending = it.has_load_balancer_address() == Some(false) && (address.is_some() || is_in_fault);
-    let captions = if kind == "LoadBalancer" {
-        let address = address.filter(|it| *it != "<none>").map(|it| it.split(' ').next().unwrap_or(it).to_owned());
-        std::iter::once(Caption::Verbatim(kind.to_owned())).chain(address.map(Caption::Verbatim)).collect()
-    } else {
-        vec![Caption::Verbatim(kind.to_owned()), Caption::NodePort(node_ports(it))]
-    };
-    let own = if pending { Health::Look } else { Health::Ok };
-    let health = if pending { object_health(report, &it.id, own) } else { own };
-    let node = ObjectRef::path(it.id.namespace.as_deref(), &it.id.name);
-    let id = PartId::Component { product: product.to_owned(), node };
-    Some(Card { health, objects: vec![it.id.clone()], ..Card::new(id, captions) })
 }
 
 /// The port and the node port in `80:32359/TCP`. TCP is left out, being the default.

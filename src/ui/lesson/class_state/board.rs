@@ -5,7 +5,7 @@ use porthole_explain::whatif::Course;
 use porthole_export::picture::fates::Fates;
 use porthole_export::picture::simulated::simulated;
 use porthole_layout::diagram::chips::{NODE_HEADING, PAD};
-use porthole_layout::scene::{Caption, Health, Part, Scene, Shape};
+use porthole_layout::scene::{Caption, Content, Health, Part, Scene};
 use porthole_model::part::{PartId, Section};
 use porthole_teach::lesson::Step;
 
@@ -108,9 +108,10 @@ impl Board {
 
     /// Where the same nodes do both jobs, the second half has no band of its own.
     fn name_worker_half(&mut self) {
-        for caption in self.scene.parts.iter_mut().flat_map(|it| &mut it.captions).filter(|it| **it == Caption::Section(Section::EveryNode))
-        {
-            *caption = Caption::Words(phrase!("As a worker node", "作为工作节点"));
+        for part in &mut self.scene.parts {
+            if let Content::Section { title: title @ Caption::Section(Section::EveryNode), .. } = &mut part.content {
+                *title = Caption::Words(phrase!("As a worker node", "作为工作节点"));
+            }
         }
     }
 
@@ -120,15 +121,15 @@ impl Board {
         let fates = if effects { Fates::after(course, at_once) } else { Fates::default() };
         self.scene = simulated(&self.scene, &fates);
         for (part, class) in self.scene.parts.iter_mut().zip(&mut self.classes) {
-            if matches!(part.shape, Shape::Callout | Shape::Label) {
+            if matches!(part.content, Content::Callout(_) | Content::Label(_)) {
                 // A callout or label describes the cluster as it is, not the supposed failure.
                 *class = HIDDEN;
             } else if *class == OFF || fates.is_off(part) && part.id != PartId::Quorum {
-                part.captions.truncate(1);
+                part.content.keep_only_name();
                 if *class == OFF {
                     let is_node = matches!(part.id, PartId::Node(_));
                     (part.health, part.cells) = (if is_node { Health::Broken } else { Health::Unknown }, None);
-                    part.captions.extend(is_node.then(|| Caption::Words(phrase!("no power", "已断电"))));
+                    part.add_details(is_node.then(|| Caption::Words(phrase!("no power", "已断电"))));
                 }
             }
         }
@@ -136,7 +137,7 @@ impl Board {
 }
 
 fn css_class(part: &Part, class: &Class, steps: &[Step], step: &Step) -> &'static str {
-    if matches!(part.shape, Shape::Label | Shape::Callout) && part.captions.is_empty() {
+    if part.content == Content::Hidden {
         return HIDDEN;
     }
     if step.lit.contains(&PartId::pods_on_nodes()) {
@@ -179,7 +180,7 @@ fn node_of(id: &PartId) -> Option<&String> {
 
 /// Whether a part is one of `ids`. The lesson names pods, while the diagram may draw their workload or a folded chip.
 fn is_among(part: &Part, ids: &[PartId]) -> bool {
-    let is_area = matches!(part.shape, Shape::Band | Shape::Section);
+    let is_area = matches!(part.content, Content::Band(_) | Content::Section { .. });
     let holds_pods = !is_area && matches!(part.id, PartId::Pod(_) | PartId::Product(_) | PartId::Group { .. });
     ids.iter().any(|id| match (id, &part.id) {
         (PartId::Product(named), PartId::Component { product, node }) => node.is_empty() && named == product,
@@ -191,6 +192,7 @@ fn is_among(part: &Part, ids: &[PartId]) -> bool {
 #[cfg(test)]
 mod tests {
     use porthole_layout::diagram::{DiagramRequest, draw};
+    use porthole_layout::scene::Gauge;
     use porthole_session::Session;
     use porthole_teach::examples::EXAMPLES;
     use porthole_teach::lesson::steps;
@@ -228,9 +230,9 @@ mod tests {
     fn the_quorum_is_covered_until_the_class_has_answered() {
         for answered in [false, true] {
             let before = board("etcd", answered);
-            assert!(!matches!(part(&before, &PartId::Quorum).shape, Shape::Gauge { .. }), "the vote follows this step");
+            assert!(!matches!(part(&before, &PartId::Quorum).content, Content::Gauge(_)), "the vote follows this step");
             let board = board("quorum-spare", answered);
-            assert_eq!(matches!(part(&board, &PartId::Quorum).shape, Shape::Gauge { alive: 2, .. }), answered);
+            assert_eq!(matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { alive: 2, .. })), answered);
             assert_eq!(board.class_of(part(&board, &PartId::Kubectl)), HIDDEN);
         }
     }
@@ -247,7 +249,7 @@ mod tests {
         for id in ["what-is-broken", "api-server-ha", "why-kubectl-answers", "what-ready-proves", "quorum-spare", "homework"] {
             let asking = board(id, false);
             assert!(asking.scene.edges.is_empty() && !asking.classes.contains(&LIFTED), "{id}");
-            assert!(asking.scene.parts.iter().all(|it| it.health == Health::Unknown && !matches!(it.shape, Shape::Gauge { .. })), "{id}");
+            assert!(asking.scene.parts.iter().all(|it| it.health == Health::Unknown && !matches!(it.content, Content::Gauge(_))), "{id}");
             assert!(board(id, true).scene.parts.iter().any(|it| it.health == Health::Broken), "{id}");
         }
         for id in ["incident", "overlooked"] {
@@ -260,7 +262,7 @@ mod tests {
         let board = board("failure", true);
         let off: Vec<&Part> = board.scene.parts.iter().filter(|it| board.class_of(it) == OFF).collect();
         assert!(off.len() > 1 && off.iter().all(|it| it.health != Health::Ok));
-        assert!(matches!(part(&board, &PartId::Quorum).shape, Shape::Gauge { alive: 1, .. }));
+        assert!(matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { alive: 1, .. })));
         assert_eq!(part(&board, &PartId::Kubectl).health, Health::Broken);
     }
 }

@@ -23,7 +23,7 @@ use crate::diagram::map::inventory::Item;
 use crate::diagram::wires::Wire;
 use crate::health::Readiness;
 use crate::objects::{pod_image, template_image};
-use crate::scene::{Caption, Drawn, Health, Setting, Symbol};
+use crate::scene::{Caption, Drawn, Health, Mismatch, Setting, Symbol};
 
 const MAX_REVISIONS: usize = 3;
 const MAX_CHANGES: usize = 2;
@@ -59,11 +59,8 @@ fn of_item(item: &Item) -> Panel {
 
 /// What the broken reference of a card expects, and what exists.
 fn both_ends(item: &Item) -> Vec<Setting> {
-    let setting = |pair: &[Caption]| match pair {
-        [Caption::Words(label), Caption::Verbatim(value)] => Some(Setting::new(label.clone(), value).failing_if(true)),
-        _ => None,
-    };
-    item.callout.iter().flat_map(|captions| captions.chunks(2)).filter_map(setting).collect()
+    let ends = item.callout.iter().flat_map(Mismatch::ends);
+    ends.map(|end| Setting::new(end.label.clone(), &end.value).failing_if(true)).collect()
 }
 
 /// Whether the broken reference of the card is that of this Service.

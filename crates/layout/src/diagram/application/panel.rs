@@ -9,7 +9,7 @@ use crate::diagram::chips::{PAD, group};
 use crate::diagram::fit::{Band, Wants};
 use crate::diagram::wires::Wire;
 use crate::geometry::Rect;
-use crate::scene::{Caption, Face, Format, Health, Setting, Shape};
+use crate::scene::{Content, Face, Format, Health, Setting};
 
 /// Room for the arrow from one panel to the next.
 const ARROW: f32 = 26.0;
@@ -49,21 +49,21 @@ pub(super) fn draw_column(
         if previous.is_some_and(|wire| wire.to == panel.card.id) {
             y += ARROW - PAD;
         }
-        let (mut card, mut h, mut others) = (panel.card.card(), 0.0, 0);
+        let (mut texts, mut h, mut others) = (panel.card.texts(), 0.0, 0);
         for setting in &panel.settings {
             others += usize::from(!setting.is_failing);
             if setting.is_failing || others <= plain {
                 h += setting.height(area.w);
-                card.captions.push(Caption::Setting(Box::new(setting.clone())));
+                texts.settings.push(setting.clone());
             }
         }
-        h += Face::panel_head(&card.captions, area.w) + if h > 0.0 { 4.0 } else { 0.0 };
-        canvas.add(parent, Rect { y, h, ..area }, Shape::App(Face::new(panel.card.symbol, Format::Panel)), &card);
+        h += Face::panel_head(&texts, area.w) + if h > 0.0 { 4.0 } else { 0.0 };
+        canvas.add(parent, Rect { y, h, ..area }, panel.card.part(Content::Card(Face::new(panel.card.symbol, Format::Panel), texts)));
         (y, previous) = (y + h + PAD, panel.wire.as_ref());
     }
     if !rest.is_empty() {
         let chip = ObjectCard::more(group("panels", name), rest.iter().map(|(_, panel)| &panel.card), 0);
-        canvas.add(parent, Rect { y, h: Face::SMALL, ..area }, Shape::Chip, &chip.card());
+        canvas.add(parent, Rect { y, h: Face::SMALL, ..area }, chip.chip());
     }
 }
 

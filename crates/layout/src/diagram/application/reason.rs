@@ -4,7 +4,6 @@ use porthole_base::phrase;
 use porthole_diagnose::result::finding::Finding;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::application::subject::Subject;
 use crate::diagram::application::{containers, refusals};
 use crate::diagram::chips::group;
@@ -13,7 +12,7 @@ use crate::diagram::focus::Focus;
 use crate::diagram::map::inventory::{Inventory, Item};
 use crate::geometry::Rect;
 use crate::health::Ranked;
-use crate::scene::{Caption, Health, Setting, Shape};
+use crate::scene::{Callout, Content, Health, Part, Setting};
 
 const MAX_SETTINGS: usize = 3;
 
@@ -68,9 +67,8 @@ impl Band for Reason {
     fn draw(&self, level: usize, width: f32) -> Canvas {
         let mut canvas = Canvas::default();
         if let Some(setting) = self.0.as_ref().filter(|_| level > 0) {
-            let card =
-                Card { health: Health::Broken, ..Card::new(group("callout", "reason"), vec![Caption::Setting(Box::new(setting.clone()))]) };
-            canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: setting.height(width) }, Shape::Callout, &card);
+            let callout = Part::new(group("callout", "reason"), Content::Callout(Callout::Settings(vec![setting.clone()])));
+            canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: setting.height(width) }, Part { health: Health::Broken, ..callout });
         }
         canvas
     }

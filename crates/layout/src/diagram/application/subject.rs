@@ -15,12 +15,12 @@ use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 use porthole_model::statement::{Carrier, Statement};
 
-use crate::card::Card;
 use crate::diagram::chips::{group, words};
 use crate::diagram::focus::Focus;
 use crate::diagram::generic;
 use crate::diagram::map::inventory::{Inventory, Item};
 use crate::health::{Ranked, pod_health};
+use crate::scene::Part;
 
 /// A finding can quote thousands of lines.
 const MAX_LINES: usize = 12;
@@ -105,14 +105,14 @@ impl<'a> Subject<'a> {
     }
 
     /// The band around the containers.
-    pub(crate) fn frame(&self) -> Card {
+    pub(crate) fn frame(&self) -> Part {
         let title = match &self.pod {
             Some(pod) if pod.id.is_stand_in() => phrase!("Pod", "Pod"),
             Some(pod) => phrase!("Pod {name}", "Pod {name}", name = pod.id.name),
             None => phrase!("Pod template", "Pod 模板"),
         };
         let node = self.pod.as_ref().and_then(|pod| pod.node.as_ref()).map(|node| phrase!("on {node}", "位于 {node}", node = node.value));
-        Card::new(self.part(""), std::iter::once(title).chain(node).map(words).collect())
+        Part::band_with(self.part(""), words(title), node.map(words))
     }
 }
 

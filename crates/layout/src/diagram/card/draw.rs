@@ -7,7 +7,7 @@ use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::SMALL;
 use crate::geometry::{Point, Rect};
 use crate::measure::{caption_ems, ems};
-use crate::scene::{Caption, Cells, Face, Format, Head, Health, Shape};
+use crate::scene::{Caption, Cells, Content, Face, Format, Head, Health};
 
 const PITCH: f32 = 10.0;
 const MIN_WIDTH: f32 = 110.0;
@@ -33,9 +33,9 @@ impl ObjectCard {
     /// The width for a name and for the card's first detail.
     pub(crate) fn width(&self, name: &str, head: Head) -> f32 {
         let title = head.beside_name(self.dot_count()) + ems(name) * head.em() + 1.0;
-        let detail = match self.captions().into_iter().find(|caption| *caption != self.name) {
+        let detail = match self.texts().details.into_iter().find(|caption| *caption != self.name) {
             Some(Caption::StatusRestarts(text, _) | Caption::Verbatim(text)) => ems(&text),
-            Some(Caption::Reason(_) | Caption::Fold(_) | Caption::JoinedByName) | None => 0.0,
+            Some(Caption::JoinedByName) | None => 0.0,
             Some(caption) => caption_ems(&caption),
         };
         let detail = match head {
@@ -62,8 +62,8 @@ impl ObjectCard {
         if head == Head::Line {
             return head.height();
         }
-        let words = self.brief.clone().map_or(0.0, |brief| Caption::Reason(brief).own_height(width));
-        head.height() + words + self.details.iter().map(|detail| detail.own_height(width)).sum::<f32>()
+        let words = self.brief.as_ref().map_or(0.0, |brief| Face::reason_height(brief, width));
+        head.height() + words + self.details.iter().filter_map(Caption::bar_percent).count() as f32 * Face::LINE
     }
 
     pub(crate) fn line_height(line: &[Self], head: Head, width: f32) -> f32 {
@@ -86,12 +86,14 @@ impl ObjectCard {
 
     /// Returns the index of its part.
     pub(crate) fn draw_as(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect, face: Face) -> usize {
-        let card = self.card();
-        let part = canvas.add(parent, rect, Shape::App(face), &card);
+        let texts = self.texts();
+        let says_more =
+            texts.reason.is_some() || self.is_fold || texts.details.iter().any(|detail| *detail != self.name && !detail.is_full_count());
+        let part = canvas.add(parent, rect, self.part(Content::Card(face, texts)));
         if !self.dots.is_empty() {
             // The dots are beside the name, which is in the middle if nothing else needs a line.
-            let is_alone = card.captions.iter().all(|caption| *caption == self.name || caption.is_full_count())
-                && face.head.title_lines(Face::own_name(self.title(), face.shared_words), rect.w, self.dots.len()).len() == 1;
+            let is_alone =
+                !says_more && face.head.title_lines(Face::own_name(self.title(), face.shared_words), rect.w, self.dots.len()).len() == 1;
             let (head, area) =
                 if is_alone && face.head != Head::Line { (Head::Line, Rect { h: face.head.height(), ..rect }) } else { (face.head, rect) };
             canvas.set_cells(part, head.dots(area, self.dots.clone()));
@@ -100,7 +102,7 @@ impl ObjectCard {
     }
 
     pub(crate) fn draw_row(&self, canvas: &mut Canvas, parent: Option<usize>, rect: Rect) {
-        let part = canvas.add(parent, rect, Shape::App(Face::new(self.symbol, Format::Row)), &self.card());
+        let part = canvas.add(parent, rect, self.part(Content::Card(Face::new(self.symbol, Format::Row), self.texts())));
         self.draw_dots(canvas, part, rect);
     }
 

@@ -7,15 +7,15 @@ use porthole_model::graph::{Break, Reference, Relation, State};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::spec::Node;
 
-use crate::diagram::chips::words;
 use crate::diagram::focus::Focus;
-use crate::scene::Caption;
+use crate::scene::{Mismatch, MismatchEnd};
 
-/// Two labels, each followed by its value, for the first broken reference that one of the `holders` has.
-pub(super) fn callout<'a>(cluster: &Cluster, focus: &Focus<'_>, holders: impl Iterator<Item = &'a ObjectRef>) -> Option<Vec<Caption>> {
+/// The first broken reference that one of the `holders` has.
+pub(super) fn callout<'a>(cluster: &Cluster, focus: &Focus<'_>, holders: impl Iterator<Item = &'a ObjectRef>) -> Option<Mismatch> {
     let mut references = holders.flat_map(|id| cluster.graph.references_from(id));
-    let [(wanted_label, wanted), (found_label, found)] = references.find_map(|reference| both_ends(cluster, focus, reference))?;
-    Some(vec![words(wanted_label.phrase()), Caption::Verbatim(wanted), words(found_label.phrase()), Caption::Verbatim(found)])
+    let ends = references.find_map(|reference| both_ends(cluster, focus, reference))?;
+    let [wanted, found] = ends.map(|(label, value)| MismatchEnd { label: label.phrase(), value });
+    Some(Mismatch { wanted, found })
 }
 
 fn both_ends(cluster: &Cluster, focus: &Focus<'_>, reference: &Reference) -> Option<[(Text, String); 2]> {

@@ -20,7 +20,7 @@ use crate::diagram::map::shared::Shared;
 use crate::diagram::map::{arrows, counted, incident, permitted, services};
 use crate::health::Ranked;
 use crate::objects::object_ref;
-use crate::scene::{Caption, Drawn, Setting, Symbol};
+use crate::scene::{Drawn, Mismatch, Setting, Symbol};
 use crate::traffic::routes::is_way_in;
 
 /// A selector can match thousands of pods. These many are enough to find their workloads.
@@ -43,7 +43,7 @@ pub(in crate::diagram) struct Item {
     /// The Services that only their names join to it.
     pub namesakes: Vec<ObjectRef>,
     /// Both ends of its broken reference.
-    pub callout: Option<Vec<Caption>>,
+    pub callout: Option<Mismatch>,
     /// Why it fails, if it is the cause and has no callout.
     pub reason: Vec<Setting>,
     /// Whether Helm runs it only to install or test a release.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagram::map::inventory::{Item, Layer};
 use crate::diagram::map::shared::Shared;
-use crate::scene::{Caption, Symbol};
+use crate::scene::{Mismatch, Symbol};
 
 const MIN_SHARING: usize = 3;
 
@@ -12,11 +12,7 @@ pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) {
     let workloads = items.iter().filter(|item| item.card.symbol.is_workload() && !item.is_outside && item.layer != Layer::Core);
     let names: Vec<&str> = workloads.filter_map(|item| item.name()).collect();
     let mut reserved: Vec<&str> = items.iter().filter(|item| item.card.symbol == Symbol::Service).filter_map(|item| item.name()).collect();
-    for caption in items.iter().filter_map(|item| item.callout.as_ref()).flatten() {
-        if let Caption::Verbatim(name) = caption {
-            reserved.push(name);
-        }
-    }
+    reserved.extend(items.iter().flat_map(|item| &item.callout).flat_map(Mismatch::ends).map(|end| end.value.as_str()));
     let Some(prefix) = shared_prefix(&names, &reserved).map(str::to_owned) else { return };
     let words = u8::try_from(prefix.matches('-').count()).unwrap_or(0);
     for item in items.iter_mut().filter(|item| item.card.symbol != Symbol::Entry && !item.is_outside && item.layer != Layer::Core) {

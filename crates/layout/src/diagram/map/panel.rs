@@ -4,7 +4,6 @@ use porthole_base::{phrase, text};
 use porthole_model::part::PartId;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{PAD, group, more_width, words};
 use crate::diagram::map::inventory::Item;
@@ -12,7 +11,7 @@ use crate::diagram::map::plan::Plan;
 use crate::diagram::map::selection::Selection;
 use crate::geometry::{Point, Rect};
 use crate::health::Readiness;
-use crate::scene::{Caption, Edge, Health, Shape};
+use crate::scene::{Caption, Content, Edge, Health, Part};
 
 /// How many pods of these cards are ready, or else how many workloads they are.
 pub(super) fn summary<'a>(items: impl Iterator<Item = &'a Item> + Clone) -> Option<Caption> {
@@ -23,13 +22,13 @@ pub(super) fn summary<'a>(items: impl Iterator<Item = &'a Item> + Clone) -> Opti
 }
 
 /// Draws the frame with its cards, and the outsiders beyond it. `around` is the part that holds all of them on the cluster level.
-pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Card, around: Option<&PartId>) -> Canvas {
+pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Part, around: Option<&PartId>) -> Canvas {
     let (mut canvas, by) = (Canvas::default(), Point { x: 0.0, y: -plan.top() });
     let (frame, width) = (plan.frame.shifted(by), plan.size.w);
     let whole = Rect { x: 0.0, y: 0.0, w: width, h: plan.height() };
-    let outer = around.map(|id| canvas.add(None, whole, Shape::Band, &Card::new(id.clone(), Vec::new())));
+    let outer = around.map(|id| canvas.add(None, whole, Part::new(id.clone(), Content::Band(None))));
     canvas.disable_focus_from(0);
-    let band = canvas.add(outer, frame, Shape::Band, heading);
+    let band = canvas.add(outer, frame, heading.clone());
     draw_plan(&mut canvas, (band, outer), selection, plan, by);
     let rest = selection.items.get(plan.cards.len()..).unwrap_or_default();
     let first_beyond = |x: f32| plan.cards.iter().map(|(card, _)| card.x).filter(|own| *own >= x).reduce(f32::min);
@@ -39,7 +38,7 @@ pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Card, around: O
     for (name, x, title) in titles {
         let Some(x) = x else { continue };
         let line = Rect { x, y: frame.y + 7.0, w: 100.0, h: 18.0 };
-        canvas.add(outer, line, Shape::Section, &Card::new(group("area", name), vec![words(title.phrase())]));
+        canvas.add(outer, line, Part::section(group("area", name), words(title.phrase())));
     }
     if !rest.is_empty() {
         let (n, id, cards) = (rest.len(), group("workloads", &selection.namespace), rest.iter().map(|item| &item.card));
@@ -53,7 +52,7 @@ pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Card, around: O
         // A frame beside outsiders may be too narrow for the chip.
         let w = after.map_or(more_width(frame.w), |x| more_width(width).min(width - x));
         let x = after.unwrap_or(frame.right() - PAD - w);
-        canvas.add(if after.is_none() { Some(band) } else { outer }, Rect { x, y: frame.y + 4.0, w, h: 26.0 }, Shape::Chip, &more.card());
+        canvas.add(if after.is_none() { Some(band) } else { outer }, Rect { x, y: frame.y + 4.0, w, h: 26.0 }, more.chip());
     }
     canvas
 }
@@ -62,7 +61,7 @@ pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Card, around: O
 pub(in crate::diagram) fn draw_plan(canvas: &mut Canvas, parents: (usize, Option<usize>), selection: &Selection, plan: &Plan, by: Point) {
     for (title, line) in &plan.titles {
         let id = group("area", &format!("{}/{}", selection.namespace, title.en()));
-        canvas.add(Some(parents.0), line.shifted(by), Shape::Section, &Card::new(id, vec![words(title.phrase())]));
+        canvas.add(Some(parents.0), line.shifted(by), Part::section(id, words(title.phrase())));
     }
     for (item, (rect, head)) in selection.items.iter().zip(&plan.cards) {
         item.draw(canvas, if item.is_outside { parents.1 } else { Some(parents.0) }, rect.shifted(by), *head);

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Other;
+use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::query::services::is_external_name;
 
@@ -17,7 +19,7 @@ use crate::health::{Ranked, object_health};
 use crate::objects::object_ref;
 use crate::scene::{Caption, Health, Symbol};
 use crate::traffic::behind::{Behind, Index};
-use crate::traffic::ports::{exposure, node_ports, ports};
+use crate::traffic::ports::{node_ports, ports};
 
 /// Endings that only repeat the kind of an object.
 const SERVICE_ENDINGS: [&str; 4] = ["-service", "-svc", "-srv", "-headless"];
@@ -137,14 +139,17 @@ fn set_detail(card: &mut ObjectCard, detail: Caption) {
 }
 
 fn load_balancer(report: &Ranked<'_>, service: &Other) -> Option<ObjectCard> {
-    let exposed = exposure(report, service)?;
-    let mut captions = exposed.captions.into_iter();
-    let mut card = ObjectCard::new(exposed.id, captions.next()?, Symbol::Entry);
-    card.health = exposed.health.max(Health::Unknown);
-    if card.is_faulty() {
+    let kind = service.at("spec.type").filter(|kind| kind.value == "LoadBalancer")?;
+    let id = PartId::component("load-balancer", &ObjectRef::path(service.id.namespace.as_deref(), &service.id.name));
+    let mut card = ObjectCard::new(id, Caption::Verbatim(kind.value.clone()), Symbol::Entry);
+    let address = service.at("status.loadBalancer.ingress").map(|address| address.value.as_str());
+    // Only a table prints `<pending>`. Elsewhere, the address may have been cut from the text.
+    let is_in_fault = report.findings_about(&service.id).any(|finding| finding.severity > Severity::Info);
+    if service.has_load_balancer_address() == Some(false) && (address.is_some() || is_in_fault) {
+        card.health = object_health(report, &service.id, Health::Look);
         card.state = Some(Caption::Words(phrase!("has no address", "没有地址")));
-    } else {
-        card.details.extend(captions);
+    } else if let Some(first) = address.filter(|address| *address != "<none>").and_then(|address| address.split(' ').next()) {
+        card.details.push(Caption::Verbatim(first.to_owned()));
     }
     Some(card)
 }

@@ -1,23 +1,17 @@
 //! What a map adds to a card: a shorter name, and the callout of a cause.
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::chips::{SMALL, group};
 use crate::diagram::map::inventory::Item;
 use crate::geometry::Rect;
-use crate::measure::{BOLD, caption_ems, ems};
-use crate::scene::{Caption, Face, Format, Head, Health, Shape};
+use crate::measure::{BOLD, ems};
+use crate::scene::{Callout, Caption, Content, Face, Format, Head, Health, Mismatch, Part};
 
 /// The large words need this much.
 const MIN_CAUSE_WIDTH: f32 = 186.0;
 const MAX_CALLOUT_WIDTH: f32 = 290.0;
 const CALLOUT_HEIGHT: f32 = 44.0;
 const CALLOUT_MARGIN: f32 = 6.0;
-
-/// The width of a caption in ems. Names are not monospaced on the map.
-fn text_ems(caption: &Caption) -> f32 {
-    if let Caption::Name(text) | Caption::Verbatim(text) = caption { ems(text) } else { caption_ems(caption) }
-}
 
 impl Item {
     fn has_callout(&self) -> bool {
@@ -34,9 +28,10 @@ impl Item {
         let reason = self.reason.iter().map(|setting| setting.width() + 2.0 * CALLOUT_MARGIN).fold(0.0, f32::max);
         // A setting may take two lines.
         let reason = if reason > 1.6 * MIN_CAUSE_WIDTH { reason } else { reason.min(MIN_CAUSE_WIDTH) };
-        let callout = self.callout.as_ref().map_or(reason, |ends| {
-            let widest = |first: usize| ends.iter().skip(first).step_by(2).map(text_ems).fold(0.0, f32::max);
-            widest(0) * SMALL + widest(1) * BOLD + 2.0 * CALLOUT_MARGIN + 26.0
+        let callout = self.callout.as_ref().map_or(reason, |Mismatch { wanted, found }| {
+            let labels = [&wanted.label.en, &wanted.label.zh, &found.label.en, &found.label.zh];
+            let label = labels.into_iter().map(|label| ems(label)).fold(0.0, f32::max);
+            label * SMALL + ems(&wanted.value).max(ems(&found.value)) * BOLD + 2.0 * CALLOUT_MARGIN + 26.0
         });
         callout.min(MAX_CALLOUT_WIDTH).max(if self.card.brief.is_some() { MIN_CAUSE_WIDTH } else { 0.0 }).ceil()
     }
@@ -77,12 +72,12 @@ impl Item {
         };
         let at = self.card.draw_as(canvas, parent, rect, face);
         if self.has_callout() && head != Head::Line {
-            let reason = || self.reason.iter().map(|setting| Caption::Setting(Box::new(setting.clone()))).collect();
-            let (captions, h) = (self.callout.clone().unwrap_or_else(reason), self.callout_height(rect.w));
+            let callout = self.callout.clone().map_or_else(|| Callout::Settings(self.reason.clone()), Callout::Mismatch);
+            let h = self.callout_height(rect.w);
             let y = rect.bottom() - h - CALLOUT_MARGIN;
             let inside = Rect { x: rect.x + CALLOUT_MARGIN, y, w: rect.w - 2.0 * CALLOUT_MARGIN, h };
             let id = group("callout", &self.card.rank.unwrap_or_default().to_string());
-            canvas.add(Some(at), inside, Shape::Callout, &Card { health: Health::Broken, ..Card::new(id, captions) });
+            canvas.add(Some(at), inside, Part { health: Health::Broken, ..Part::new(id, Content::Callout(callout)) });
         }
     }
 }

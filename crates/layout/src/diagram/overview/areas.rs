@@ -12,13 +12,12 @@ use porthole_model::product::Product;
 use porthole_model::products::product;
 use porthole_model::records::{drawn_role, naming_record, record};
 
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::words;
 use crate::diagram::map::inventory::{Inventory, Item};
 use crate::diagram::overview::shelf::Shelf;
 use crate::diagram::overview::{fold, middle};
-use crate::scene::{Caption, Symbol};
+use crate::scene::{Caption, Part, Symbol};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::diagram) enum Place {
@@ -148,10 +147,10 @@ pub(super) fn talks_to(card: &ObjectCard, peer: &str) -> bool {
 
 /// The band that takes the place of the namespaces if the cluster has only add-ons.
 pub(super) fn instead_of_namespaces(areas: &[&Area]) -> Shelf {
-    let captions = [phrase!("Add-ons", "插件"), phrase!("no applications are listed", "未列出任何应用")].map(words);
+    let [name, remark] = [phrase!("Add-ons", "插件"), phrase!("no applications are listed", "未列出任何应用")].map(words);
     let mut cards: Vec<ObjectCard> = areas.iter().flat_map(|area| area.cards.clone()).collect();
     cards.order_by_key(ObjectCard::urgency);
-    Shelf { title: Card::new(middle(), captions.into()), cards, fold: fold("namespaces") }
+    Shelf { title: Part::band_with(middle(), name, [remark]), cards, fold: fold("namespaces") }
 }
 
 /// One band for these areas. Each shows its first product before any shows its second.
@@ -159,11 +158,11 @@ pub(super) fn shelf(areas: &[&Area], remark: Option<Caption>) -> Shelf {
     let mut cards: Vec<(usize, &ObjectCard)> = areas.iter().flat_map(|area| area.cards.iter().enumerate()).collect();
     cards.order_by_key(|(position, card)| (card.urgency(), *position));
     let mut shelf = services(cards.into_iter().map(|(_, card)| card.clone()).collect());
-    shelf.title.captions.extend(remark);
+    shelf.title.add_details(remark);
     shelf
 }
 
 pub(in crate::diagram) fn services(cards: Vec<ObjectCard>) -> Shelf {
     let id = PartId::Section { of: String::new(), section: Section::ClusterServices };
-    Shelf { title: Card::new(id, vec![words(phrase!("Cluster services", "集群服务"))]), cards, fold: fold("platform") }
+    Shelf { title: Part::band(id, words(phrase!("Cluster services", "集群服务"))), cards, fold: fold("platform") }
 }

@@ -3,7 +3,6 @@
 use porthole_base::text;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{GAP, group, words};
 use crate::diagram::overview::areas::{Area, TRAFFIC, calls, talks_to};
@@ -12,7 +11,7 @@ use crate::diagram::overview::scale::Scale;
 use crate::diagram::overview::{fold, known, middle};
 use crate::diagram::wires::Wire;
 use crate::geometry::Rect;
-use crate::scene::{Face, Head, Shape};
+use crate::scene::{Face, Head, Part};
 
 const TITLE: f32 = 21.0;
 /// A straight arrow needs this much common height at both ends.
@@ -75,7 +74,7 @@ impl Column<'_> {
                 (y, spare) = (y + shift, spare - shift);
             }
             let line = |y: f32, h: f32| Rect { x, y, w: self.scale.column, h };
-            canvas.add(None, line(y, TITLE - 3.0), Shape::Section, &Card::new(group("area", area.name), vec![words(area.title.phrase())]));
+            canvas.add(None, line(y, TITLE - 3.0), Part::section(group("area", area.name), words(area.title.phrase())));
             if area.name == TRAFFIC && !reaches_pods && y >= pods_top {
                 wires.push(known(&group("area", area.name), &middle(), text!("requests from outside", "来自外部的请求")));
             }

@@ -8,7 +8,6 @@ use porthole_model::records::record;
 use porthole_session::report::Report;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{GAP, HIGH, group, words};
 use crate::diagram::control::CORE;
@@ -18,7 +17,7 @@ use crate::diagram::overview::scale::Scale;
 use crate::diagram::overview::shelf::{Shelf, draw_in_heading};
 use crate::diagram::wires::{Route, Wire};
 use crate::geometry::Rect;
-use crate::scene::{Caption, Drawn, Head, Health, Shape};
+use crate::scene::{Caption, Drawn, Head, Health, Part};
 
 const MAX_WIDTH: f32 = 250.0;
 /// In a narrower band, etcd gets a row of its own.
@@ -28,7 +27,7 @@ const MIN_ONE_LINE: f32 = 152.0;
 const ROW_GAP: f32 = 16.0;
 
 pub(super) struct Components {
-    title: Card,
+    title: Part,
     /// The API server, etcd, the scheduler and the controllers, then the chip that opens their nodes.
     cards: Vec<ObjectCard>,
 }
@@ -63,7 +62,6 @@ impl Components {
         let hosting = hosting(&report.cluster);
         let is_unseen = cards.iter().take(CORE.len()).all(|card| card.presence == Drawn::NotShown);
         let remark = hosting.map(Hosting::phrase).or_else(|| is_unseen.then(|| phrase!("its pods are not listed", "未列出其 Pod")));
-        let captions = std::iter::once(Caption::Section(Section::ControlPlane)).chain(remark.map(words)).collect();
         if is_unseen && hosting.is_none() && !needs {
             cards.clear();
         }
@@ -76,13 +74,13 @@ impl Components {
                 card.presence = Drawn::Inferred;
             }
         }
-        Self { title: Card::new(Self::id(), captions), cards }
+        Self { title: Part::band_with(Self::id(), Caption::Section(Section::ControlPlane), remark.map(words)), cards }
     }
 
     /// The four components in one line.
     pub(crate) fn shelf(&self) -> Shelf {
         let cards = [2, 3, 0, 1].into_iter().filter_map(|at| self.cards.get(at)).cloned().collect();
-        let title = Card::new(Self::id(), vec![words(phrase!("Control plane", "控制平面"))]);
+        let title = Part::band(Self::id(), words(phrase!("Control plane", "控制平面")));
         Shelf { title, cards, fold: group("control-plane", "+") }
     }
 
@@ -97,7 +95,7 @@ impl Components {
     pub(crate) fn draw(&self, canvas: &mut Canvas, wires: &mut Vec<Wire>, x: f32, width: f32, scale: Scale) {
         let area = Rect { x, y: 0.0, w: width, h: Self::height(width, scale) };
         let [api_server, etcd, scheduler, controllers, nodes @ ..] = self.cards.as_slice() else { return };
-        let band = canvas.add(None, area, Shape::Band, &self.title);
+        let band = canvas.add(None, area, self.title.clone());
         let first = Rect { x: x + scale.pad, y: scale.heading, w: 0.0, h: 0.0 };
         if is_one_row(width, scale) {
             let w = scale.card_width(width, 4);

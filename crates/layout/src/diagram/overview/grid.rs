@@ -9,7 +9,7 @@ use crate::diagram::map::plan::{Plan, Style};
 use crate::diagram::overview::scale::Scale;
 use crate::diagram::overview::tile::Tile;
 use crate::geometry::{Point, Rect};
-use crate::scene::{Head, Shape};
+use crate::scene::Head;
 
 pub(super) struct Grid<'a> {
     scale: Scale,
@@ -113,7 +113,7 @@ impl<'a> Grid<'a> {
             for (at, frame) in row.iter().enumerate() {
                 let width = frame.columns as f32 * (w + scale.across) - self.gap();
                 let rect = Rect { x, y, w: if at + 1 == row.len() { corner.x + self.width - x } else { width }, h };
-                let parent = canvas.add(Some(band), rect, Shape::Band, &frame.tile.frame());
+                let parent = canvas.add(Some(band), rect, frame.tile.frame());
                 let mut top = y + scale.heading;
                 if let Some((plan, map)) = frame.plan.zip(frame.tile.map.as_ref()) {
                     panel::draw_plan(canvas, (parent, Some(parent)), map, plan, Point { x, y: top });

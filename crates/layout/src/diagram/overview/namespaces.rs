@@ -4,7 +4,6 @@ use porthole_base::phrase;
 use porthole_model::part::PartId;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{GAP, HEADING, PAD, column_width, group, per_row, words};
 use crate::diagram::map::plan::Style;
@@ -14,7 +13,7 @@ use crate::diagram::overview::shelf::draw_in_heading;
 use crate::diagram::overview::tile::{Detail, MAX_LISTED, MAX_ROWS, Tile};
 use crate::diagram::overview::{fold, middle};
 use crate::geometry::{Point, Rect, Size};
-use crate::scene::Shape;
+use crate::scene::{Content, Part};
 
 const MIN_TILE_WIDTH: f32 = 250.0;
 const MIN_LIST_WIDTH: f32 = 200.0;
@@ -95,17 +94,15 @@ impl Namespaces {
         per_row(width, tile.row_width.clamp(MIN_LIST_WIDTH, MIN_TILE_WIDTH)).min(tile.rows().len().div_ceil(least_rows)).max(1)
     }
 
-    fn title(&self) -> Card {
-        let captions = match self.applications {
-            0 if self.are_others => return Card::new(self.id(), vec![words(phrase!("Other system pods", "其他系统 Pod"))]),
-            _ if self.are_others => return Card::new(self.id(), vec![words(phrase!("Other namespaces", "其他命名空间"))]),
-            0 if self.is_empty() => {
-                return Card::new(middle(), vec![words(phrase!("Namespaces", "命名空间")), words(phrase!("not shown", "未展示"))]);
-            }
+    fn title(&self) -> Part {
+        let [name, remark] = match self.applications {
+            0 if self.are_others => return Part::band(self.id(), words(phrase!("Other system pods", "其他系统 Pod"))),
+            _ if self.are_others => return Part::band(self.id(), words(phrase!("Other namespaces", "其他命名空间"))),
+            0 if self.is_empty() => [phrase!("Namespaces", "命名空间"), phrase!("not shown", "未展示")],
             0 => [phrase!("System pods", "系统 Pod"), phrase!("no applications are listed", "未列出任何应用")],
             n => [phrase!("Your applications", "你的应用"), phrase!("{n} ‹namespace|namespaces›", "{n} 个命名空间", n = n)],
         };
-        Card::new(middle(), captions.map(words).into())
+        Part::band_with(middle(), words(name), [words(remark)])
     }
 
     /// Whether the cluster is small enough to try its workloads as cards.
@@ -120,14 +117,14 @@ impl Namespaces {
         let grid = Grid::new(&self.tiles, &plans, scale, width);
         // Frames in one row need no band around them, because each can have its own arrows.
         if let Some(frames) = grid.only_row() {
-            let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: grid.height() }, Shape::Band, &Card::new(middle(), Vec::new()));
+            let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: grid.height() }, Part::new(middle(), Content::Band(None)));
             canvas.disable_focus_from(band);
             grid.draw(&mut canvas, band, Point::default());
             return (canvas, frames);
         }
         let plans = grid::plans(&self.tiles, scale, width - 2.0 * PAD);
         let grid = Grid::new(&self.tiles, &plans, scale, width - 2.0 * PAD);
-        let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: HEADING + grid.height() + PAD }, Shape::Band, &self.title());
+        let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: HEADING + grid.height() + PAD }, self.title());
         grid.draw(&mut canvas, band, Point { x: PAD, y: HEADING });
         (canvas, vec![middle()])
     }
@@ -151,12 +148,12 @@ impl Namespaces {
         let (plan, least) = self.filled(Size { w: area.w, h: area.h });
         let h = if self.is_empty() { least } else { least.max(canvas.bottom() - area.y) };
         let system = words(phrase!("Other system pods", "其他系统 Pod"));
-        let band = canvas.add(None, Rect { h, ..area }, Shape::Band, &self.title());
+        let band = canvas.add(None, Rect { h, ..area }, self.title());
         for (at, ((tile, detail), rect)) in self.tiles.iter().zip(&plan.details).zip(plan.places()).enumerate() {
             let rect = rect.shifted(Point { x: area.x, y: area.y });
             if at > 0 && at == self.applications {
                 let line = Rect { y: rect.y - SUBHEADING, w: 160.0, h: SUBHEADING - 3.0, ..rect };
-                canvas.add(Some(band), line, Shape::Section, &Card::new(group("area", "system"), vec![system.clone()]));
+                canvas.add(Some(band), line, Part::section(group("area", "system"), system.clone()));
             }
             tile.draw(canvas, band, rect, detail, self.lists_in(tile, rect.w));
         }

@@ -7,7 +7,6 @@ use porthole_model::product::Product;
 use porthole_model::quantity::format_quantity;
 use porthole_model::query::node_fit::allocatable;
 
-use crate::card::Card;
 use crate::diagram::Survey;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{group, words};
@@ -17,7 +16,7 @@ use crate::diagram::map::inventory::Inventory;
 use crate::diagram::overview::shelf::Shelf;
 use crate::health::{Ranked, Readiness};
 use crate::nodes::capacity::meters;
-use crate::scene::Caption;
+use crate::scene::{Caption, Part};
 
 /// No room shows more nodes, so the pods of the others are not counted.
 const MAX_DETAILED: usize = 120;
@@ -35,7 +34,7 @@ pub(super) fn shelf(report: &Ranked<'_>, survey: &Survey, focus: &Focus<'_>) -> 
     for card in cards.iter_mut().take(MAX_DETAILED) {
         add_details(report, card);
     }
-    Shelf { title: Card::new(group("nodes", ""), vec![words(phrase!("Nodes", "节点"))]), cards, fold: Level::Nodes.chip() }
+    Shelf { title: Part::band(group("nodes", ""), words(phrase!("Nodes", "节点"))), cards, fold: Level::Nodes.chip() }
 }
 
 fn add_details(report: &Ranked<'_>, card: &mut ObjectCard) {

@@ -3,13 +3,12 @@
 use porthole_model::part::PartId;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{GAP, HIGH, MAX_STRIP, NARROW, PAD, SMALL, column_width, strip_width};
 use crate::diagram::overview::scale::Scale;
 use crate::geometry::Rect;
 use crate::measure::{BOLD, caption_ems};
-use crate::scene::{Face, Head, Shape};
+use crate::scene::{Face, Head, Part};
 
 /// The limits for a card of one line.
 const MIN_LINE_WIDTH: f32 = 140.0;
@@ -20,7 +19,7 @@ const MAX_STRIP_TITLE: f32 = 124.0;
 const MIN_COLUMNS: usize = 2;
 
 pub(in crate::diagram) struct Shelf {
-    pub title: Card,
+    pub title: Part,
     pub cards: Vec<ObjectCard>,
     /// The id of the chip for the cards without room.
     pub fold: PartId,
@@ -33,7 +32,7 @@ impl Shelf {
         if self.cards.is_empty() {
             return canvas;
         }
-        let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, Shape::Band, &self.title);
+        let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, self.title.clone());
         if rows == 0 && self.draw_strip(&mut canvas, band, width) {
             return canvas;
         }
@@ -60,7 +59,7 @@ impl Shelf {
         }
         let head = ObjectCard::shared_head(&self.cards, Head::Line, w);
         let h = ObjectCard::line_height(&self.cards, head, w).max(Face::SMALL + 4.0);
-        let has_short_title = self.title.captions.first().is_some_and(|title| caption_ems(title) * BOLD <= MAX_STRIP_TITLE);
+        let has_short_title = self.title.texts().is_some_and(|title| caption_ems(&title.name) * BOLD <= MAX_STRIP_TITLE);
         let fits = h <= HIGH && has_short_title;
         if fits {
             let margin = ((MAX_STRIP - h) / 2.0).min(GAP);

@@ -10,7 +10,6 @@ use porthole_model::cluster::Cluster;
 use porthole_model::product::Product;
 
 use crate::canvas::Canvas;
-use crate::card::Card;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{PAD, SMALL, TILE_HEADING, group, words};
 use crate::diagram::focus::Focus;
@@ -21,7 +20,7 @@ use crate::diagram::map::selection::Selection;
 use crate::diagram::map::{MAX_SMALL, panel};
 use crate::geometry::{Point, Rect};
 use crate::measure::caption_ems;
-use crate::scene::{Caption, Drawn, Face, Health, Shape, Symbol};
+use crate::scene::{Caption, Drawn, Face, Health, Part, Symbol};
 
 /// Only the first namespaces can show their workloads, and each only its first.
 pub(super) const MAX_LISTED: usize = 24;
@@ -173,8 +172,8 @@ fn finished_jobs(namespace: &str, jobs: &[&Item]) -> Option<ObjectCard> {
 
 impl Tile {
     /// Its heading above its workloads, which show their states themselves.
-    pub(crate) fn frame(&self) -> Card {
-        ObjectCard { state: None, ..self.heading.clone() }.card()
+    pub(crate) fn frame(&self) -> Part {
+        ObjectCard { state: None, ..self.heading.clone() }.band()
     }
 
     /// Its workloads as rows. A healthy one that is named after its namespace needs no second line.
@@ -202,7 +201,7 @@ impl Tile {
 
     pub(crate) fn draw(&self, canvas: &mut Canvas, band: usize, rect: Rect, detail: &Detail, columns: usize) {
         let is_folded = matches!(detail, Detail::Rows(0)) || self.rows().is_empty();
-        let tile = canvas.add(Some(band), rect, Shape::Band, &if is_folded { self.heading.card() } else { self.frame() });
+        let tile = canvas.add(Some(band), rect, if is_folded { self.heading.band() } else { self.frame() });
         match (detail, &self.map) {
             (Detail::Map(plan), Some(map)) => {
                 panel::draw_plan(canvas, (tile, Some(tile)), map, plan, Point { x: rect.x, y: rect.bottom() - PAD - plan.size.h });

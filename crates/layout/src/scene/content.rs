@@ -1,0 +1,217 @@
+//! What a part of a scene is, and what it says.
+
+use porthole_base::i18n::Phrase;
+use porthole_base::text;
+use serde::{Deserialize, Serialize};
+
+use crate::scene::{Caption, Face, Setting};
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Content {
+    /// An object or a group, as a card, a row, a panel or a stage.
+    Card(Face, Texts),
+    /// A small box, whose texts are shortened to fit.
+    Chip(Texts),
+    /// An area with a heading. Without one, it only groups its parts.
+    Band(Option<Texts>),
+    /// A title above other parts, without a border.
+    Section {
+        title: Caption,
+        remark: Option<Caption>,
+    },
+    /// A plain box of text.
+    Note(Texts),
+    /// kubectl, as a dark terminal.
+    Client(Texts),
+    /// The address that kubectl uses.
+    Endpoint {
+        /// Whether it balances between several API servers.
+        is_balanced: bool,
+        address: Option<String>,
+    },
+    Gauge(Gauge),
+    /// A bar with its fill level in thousandths; above 1000 means overcommitted.
+    Meter {
+        label: Caption,
+        permille: u32,
+    },
+    /// Why a cause fails, on its card or in a band of its own.
+    Callout(Callout),
+    /// The label of the edge beside it.
+    Label(Caption),
+    /// A row of the timeline.
+    Lane {
+        name: Caption,
+        /// The kind and the namespace of its object.
+        kind: Caption,
+    },
+    /// A point or a time span in a lane. Its name says what happened.
+    Mark(Texts),
+    /// A line across all lanes.
+    Tick {
+        label: Caption,
+        clock: Option<Caption>,
+    },
+    /// A part that a lesson withholds. It stays, because parts refer to each other by index.
+    Hidden,
+}
+
+impl Content {
+    pub fn texts(&self) -> Option<&Texts> {
+        match self {
+            Self::Card(_, texts) | Self::Chip(texts) | Self::Note(texts) | Self::Client(texts) | Self::Mark(texts) => Some(texts),
+            Self::Band(heading) => heading.as_ref(),
+            _ => None,
+        }
+    }
+
+    pub fn texts_mut(&mut self) -> Option<&mut Texts> {
+        match self {
+            Self::Card(_, texts) | Self::Chip(texts) | Self::Note(texts) | Self::Client(texts) | Self::Mark(texts) => Some(texts),
+            Self::Band(heading) => heading.as_mut(),
+            _ => None,
+        }
+    }
+
+    /// What it is called, and what else it says in reading order. This is for outputs that are plain text.
+    pub(super) fn title_and_remarks(&self) -> Option<(Caption, Vec<Caption>)> {
+        Some(match self {
+            Self::Section { title, remark: second } | Self::Tick { label: title, clock: second } => {
+                (title.clone(), second.iter().cloned().collect())
+            }
+            Self::Endpoint { is_balanced, address } => {
+                (Caption::EndpointKind { balanced: *is_balanced }, address.iter().cloned().map(Caption::Verbatim).collect())
+            }
+            Self::Gauge(gauge) => (gauge.caption(), gauge.warning.iter().cloned().map(Caption::Words).collect()),
+            Self::Meter { label, .. } | Self::Label(label) => (label.clone(), Vec::new()),
+            Self::Lane { name, kind } => (name.clone(), vec![kind.clone()]),
+            Self::Callout(callout) => {
+                let mut captions = callout.captions().into_iter();
+                (captions.next()?, captions.collect())
+            }
+            _ => {
+                let texts = self.texts()?;
+                let settings = texts.settings.iter().map(|setting| Caption::Words(setting.phrase()));
+                (texts.name.clone(), texts.remarks().chain(settings).collect())
+            }
+        })
+    }
+
+    /// Removes all that it says beyond its name.
+    pub fn keep_only_name(&mut self) {
+        if let Self::Endpoint { address, .. } = self {
+            *address = None;
+        } else if let Some(texts) = self.texts_mut() {
+            *texts = Texts::new(texts.name.clone());
+        }
+    }
+}
+
+/// What a card, a chip or a heading says.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Texts {
+    pub name: Caption,
+    /// In the order in which they keep their place where room is short.
+    pub details: Vec<Caption>,
+    /// Why the cause of an incident fails, in a few large words.
+    pub reason: Option<Phrase>,
+    /// The lines of a panel.
+    pub settings: Vec<Setting>,
+    pub fold: Option<Fold>,
+}
+
+impl Texts {
+    pub fn new(name: Caption) -> Self {
+        Self::with_details(name, [])
+    }
+
+    pub fn with_details(name: Caption, details: impl IntoIterator<Item = Caption>) -> Self {
+        Self { name, details: details.into_iter().collect(), reason: None, settings: Vec::new(), fold: None }
+    }
+
+    /// The details and then the reason, for a line that has no room for large words.
+    pub fn remarks(&self) -> impl Iterator<Item = Caption> {
+        self.details.iter().cloned().chain(self.reason.clone().map(Caption::Words))
+    }
+}
+
+impl Default for Texts {
+    fn default() -> Self {
+        Self::new(Caption::Verbatim(String::new()))
+    }
+}
+
+/// The state of a part that a click opens or closes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Fold {
+    Closed,
+    Open,
+}
+
+impl Fold {
+    pub fn caption(self) -> Caption {
+        let words = match self {
+            Self::Closed => text!("collapsed", "已折叠"),
+            Self::Open => text!("expanded", "已展开"),
+        };
+        Caption::Words(words.phrase())
+    }
+}
+
+/// The quorum of etcd.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Gauge {
+    pub members: u32,
+    pub alive: u32,
+    pub needed: u32,
+    /// What follows if too few are alive.
+    pub warning: Option<Phrase>,
+}
+
+impl Gauge {
+    pub fn caption(&self) -> Caption {
+        let Self { members, alive, needed, .. } = *self;
+        Caption::Quorum { members, alive, needed, spare: alive.saturating_sub(needed) }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Callout {
+    Mismatch(Mismatch),
+    /// The settings that fail.
+    Settings(Vec<Setting>),
+}
+
+impl Callout {
+    fn captions(&self) -> Vec<Caption> {
+        let mut captions = Vec::new();
+        match self {
+            Self::Mismatch(mismatch) => {
+                for end in mismatch.ends() {
+                    captions.extend([Caption::Words(end.label.clone()), Caption::Verbatim(end.value.clone())]);
+                }
+            }
+            Self::Settings(settings) => captions.extend(settings.iter().map(|setting| Caption::Words(setting.phrase()))),
+        }
+        captions
+    }
+}
+
+/// Both ends of a broken reference.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mismatch {
+    pub wanted: MismatchEnd,
+    pub found: MismatchEnd,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MismatchEnd {
+    pub label: Phrase,
+    pub value: String,
+}
+
+impl Mismatch {
+    pub fn ends(&self) -> [&MismatchEnd; 2] {
+        [&self.wanted, &self.found]
+    }
+}
