@@ -84,6 +84,7 @@ pub(super) struct Guard<'a> {
     watch: &'a Watch,
     begun: u64,
     produced: u64,
+    has_ended: bool,
     has_failed: bool,
     /// Why it ended early. Faults of the layers below are reported there.
     pub fault: Option<Refusal>,
@@ -91,7 +92,12 @@ pub(super) struct Guard<'a> {
 
 impl<'a> Guard<'a> {
     pub(super) fn new(decoder: &'a mut dyn Read, meter: &'a Meter, watch: &'a Watch) -> Self {
-        Self { decoder, meter, watch, begun: meter.consumed.get(), produced: 0, has_failed: false, fault: None }
+        Self { decoder, meter, watch, begun: meter.consumed.get(), produced: 0, has_ended: false, has_failed: false, fault: None }
+    }
+
+    /// The length of the stream, if it was read to its end.
+    pub(super) fn whole_length(&self) -> Option<u64> {
+        self.has_ended.then_some(self.produced)
     }
 
     /// Checks the limits after a read.
@@ -112,6 +118,7 @@ impl Read for Guard<'_> {
             return Err(failure());
         }
         let read = self.decoder.read(into);
+        self.has_ended |= matches!(read, Ok(0)) && !into.is_empty();
         self.fault = match read {
             Ok(count) => self.check(count),
             Err(_) => self.watch.damage().filter(|_| !self.meter.exhausted()).map(Refusal::Damaged),

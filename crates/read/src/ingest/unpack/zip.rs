@@ -58,13 +58,15 @@ impl Walk<'_> {
             #[expect(deprecated, reason = "the library has no other way to name a method that it lacks")]
             return Some(Refusal::UnknownMethod(entry.compression().to_u16()));
         }
+        let size = entry.size();
         match entry.with_reader(contents, ZipReadOptions::new()) {
             Ok(mut content) => {
                 // The directory is at the end, so nothing is cut.
                 let whole = Watch::default();
                 let mut guard = Guard::new(&mut content, self.meter, &whole);
                 self.entry(file, &mut guard);
-                guard.fault
+                let has_wrong_size = guard.whole_length().is_some_and(|length| length != size);
+                guard.fault.or(has_wrong_size.then_some(Refusal::Damaged(Damage::Corrupt)))
             }
             Err(_) => (!self.meter.exhausted()).then_some(Refusal::Damaged(Damage::Corrupt)),
         }
