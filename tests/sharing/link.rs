@@ -54,7 +54,13 @@ fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
         .findings
         .iter()
         .map(|it| format!("{} {:?} {:?} {}: {} {:?}", it.rule, it.severity, it.confidence, it.subject, it.title.en, quotes(it)));
-    findings.chain(report.diagnosis.incidents.iter().map(|it| without_context(&format!("{it:?}")))).collect()
+    let mut lines: Vec<String> = findings.collect();
+    for mut incident in report.diagnosis.incidents.clone() {
+        // A proof has the positions of its lines, which a link moves. The findings have the same lines.
+        incident.answer.proof.clear();
+        lines.push(without_context(&format!("{incident:?}")));
+    }
+    lines
 }
 
 fn evidence_lines(session: &Session, report: &Report) -> Vec<String> {

@@ -54,12 +54,18 @@ macro_rules! command {
 pub use command;
 
 /// A command line, or some words of one.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Command {
     /// In the order of the line. A call inside `$(…)` follows the call that contains it.
     calls: Vec<Call>,
     /// What follows the last word, such as a closing bracket.
     end: String,
+}
+
+impl std::fmt::Debug for Command {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        out.debug_tuple("Command").field(&self.render()).finish()
+    }
 }
 
 /// A command that a candidate suggests.
