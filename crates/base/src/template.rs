@@ -1,6 +1,6 @@
 //! Fills in the templates of every text: those in the code, of rules, of the catalogue and of lessons.
 //!
-//! `{name}` is a slot, and `{name|default}` one with a default. Other braces, such as those of a JSONPath, stay as they are.
+//! `{name}` is a slot, and `{name|default}` one with a default. Other braces, such as those of a `jsonpath` output, stay as they are.
 //! `‹singular|plural›` agrees with the nearest number that was filled in before it.
 
 use crate::strings::MASK;

@@ -39,10 +39,12 @@ impl ServerHandler for Tools {
             .with_instructions(INSTRUCTIONS)
     }
 
+    #[expect(clippy::unused_async_trait_impl, reason = "the trait asks for a future")]
     async fn list_tools(&self, _: Option<PaginatedRequestParams>, _: RequestContext<RoleServer>) -> Result<ListToolsResult, ErrorData> {
         Ok(ListToolsResult::with_all_items(tools::list()))
     }
 
+    #[expect(clippy::unused_async_trait_impl, reason = "the trait asks for a future")]
     async fn call_tool(&self, request: CallToolRequestParams, _: RequestContext<RoleServer>) -> Result<CallToolResponse, ErrorData> {
         match self.call(&request.name, &request.arguments.unwrap_or_default().into()) {
             Some(Ok(text)) => Ok(CallToolResult::success(vec![ContentBlock::text(text)]).into()),

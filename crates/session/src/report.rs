@@ -3,7 +3,7 @@
 pub mod excerpt;
 pub mod outputs;
 
-use porthole_base::i18n::{Lang, Phrase};
+use porthole_base::i18n::Phrase;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_model::cluster::Cluster;
 use porthole_read::ingest::encoding::UNDECODED;
@@ -118,7 +118,7 @@ impl IssueReport {
 
     /// Whether it is only about single characters. The readers report each line that they lose through them.
     pub(crate) fn is_about_encoding(&self) -> bool {
-        self.message.en == UNDECODED.get(Lang::En)
+        self.message == UNDECODED.phrase()
     }
 }
 

@@ -148,7 +148,7 @@ impl Kubectl {
 
     /// A normalised form of a command. Commands with the same key print the same output.
     fn key(&self, typed: &CommandLine) -> String {
-        let mut parts = output_flags(&typed);
+        let mut parts = output_flags(typed);
         let mut of_namespace = true;
         match (typed.verb.as_str(), targets::targets(&typed.operands)) {
             ("get" | "describe" | "top", Ok(targets)) => {
@@ -159,7 +159,7 @@ impl Kubectl {
                 parts.append(&mut all);
             }
             ("logs", _) => {
-                parts.extend(typed.operands.iter().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned()))
+                parts.extend(typed.operands.iter().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned()));
             }
             _ => parts.extend(typed.operands.iter().cloned()),
         }
