@@ -7,6 +7,7 @@ use porthole_layout::scene::{Caption, Edge, Health, Part, Scene};
 use porthole_model::part::PartId;
 
 use crate::captions::caption_text;
+use crate::svg::edge::painted_points;
 
 /// The full description of an edge; `None` if it only shows grouping.
 pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {
@@ -50,8 +51,10 @@ pub fn line_at(scene: &Scene, at: Point, reach: f32) -> Option<usize> {
         let share = (((at.x - a.x) * dx + (at.y - a.y) * dy) / (dx * dx + dy * dy).max(0.01)).clamp(0.0, 1.0);
         (a.x + share * dx - at.x).hypot(a.y + share * dy - at.y)
     };
-    let of_edge =
-        |edge: &Edge| edge.points.iter().zip(edge.points.iter().skip(1)).map(|(a, b)| distance(*a, *b)).fold(f32::INFINITY, f32::min);
+    let of_edge = |edge: &Edge| {
+        let points = painted_points(&edge.points);
+        points.iter().zip(points.iter().skip(1)).map(|(a, b)| distance(*a, *b)).fold(f32::INFINITY, f32::min)
+    };
     let edges = scene.edges.iter().enumerate().filter(|(_, it)| it.purpose.is_some()).map(|(at, it)| (at, of_edge(it)));
     edges.filter(|(_, distance)| *distance <= reach).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(at, _)| at)
 }
@@ -92,5 +95,14 @@ mod tests {
     fn a_pointer_need_not_meet_it_exactly() {
         let at = |x, y| line_at(&scene(), Point { x, y }, 5.0);
         assert_eq!((at(70.0, 24.0), at(70.0, 26.0), at(110.0, 20.0)), (Some(0), None, None));
+    }
+
+    #[test]
+    fn a_pointer_meets_a_curve_where_it_is_painted() {
+        let mut scene = scene();
+        scene.edges[0].points = [(0.0, 0.0), (10.0, 0.0), (210.0, 300.0)].map(|(x, y)| Point { x, y }).to_vec();
+        let at = |x, y| line_at(&scene, Point { x, y }, 5.0);
+        // A quarter along the curve, and a quarter along the straight line between its ends.
+        assert_eq!((at(69.4, 46.9), at(60.0, 75.0)), (Some(0), None));
     }
 }

@@ -12,6 +12,7 @@ use crate::svg::shapes::{n, path, rect, text, text_to};
 use crate::svg::tree::{Svg, svg};
 
 const CORNER: f32 = 10.0;
+const CURVE_SAMPLES: u8 = 16;
 
 /// Paints an edge. `emphasis` is an extra CSS class for a highlighted or dimmed one.
 pub fn edge_in(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> Svg {
@@ -19,7 +20,7 @@ pub fn edge_in(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -
     let end = edge.points.last().copied().unwrap_or_default();
     svg![
         Svg::group(svg![
-            path("dg-edge-line", if edge.points.windows(2).any(is_slanted) { curve(&edge.points) } else { route(&edge.points) }),
+            path("dg-edge-line", if is_curved(&edge.points) { curve(&edge.points) } else { route(&edge.points) }),
             (!joins_ring)
                 .then(|| path("dg-edge-arrow", arrow(&edge.points, end, if edge.is_reference() { (8.0, 4.0) } else { (9.0, 5.0) }))),
             (edge.health == Health::Broken && !joins_ring).then(|| cross(if scene.is_fitted() {
@@ -33,19 +34,42 @@ pub fn edge_in(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -
     ]
 }
 
-fn is_slanted(pair: &[Point]) -> bool {
-    matches!(pair, [a, b] if a.x != b.x && a.y != b.y)
+fn is_curved(points: &[Point]) -> bool {
+    points.windows(2).any(|pair| matches!(pair, [a, b] if a.x != b.x && a.y != b.y))
 }
 
-/// A path through the points in which each slanted stretch is an S that begins and ends in the direction of the first stretch.
-fn curve(points: &[Point]) -> String {
-    let [first, second, ..] = points else { return String::new() };
-    let step = |(from, to): (&Point, &Point)| {
+/// The four points of a Bézier curve for each stretch: an S that begins and ends in the direction of the first stretch.
+fn bends(points: &[Point]) -> impl Iterator<Item = [Point; 4]> {
+    let is_flat = matches!(points, [first, second, ..] if first.y == second.y);
+    points.iter().zip(points.iter().skip(1)).map(move |(&from, &to)| {
         let (x, y) = (f32::midpoint(from.x, to.x), f32::midpoint(from.y, to.y));
-        let controls = if first.y == second.y { [x, from.y, x, to.y] } else { [from.x, y, to.x, y] };
-        format!("C{} {} {}", controls.map(n).join(" "), n(to.x), n(to.y))
-    };
-    format!("M{} {}", n(first.x), n(first.y)) + &points.iter().zip(points.iter().skip(1)).map(step).collect::<String>()
+        if is_flat { [from, Point { x, ..from }, Point { x, ..to }, to] } else { [from, Point { y, ..from }, Point { y, ..to }, to] }
+    })
+}
+
+fn curve(points: &[Point]) -> String {
+    let Some(first) = points.first() else { return String::new() };
+    let step = |[_, rest @ ..]: [Point; 4]| format!("C{}", rest.map(|point| format!("{} {}", n(point.x), n(point.y))).join(" "));
+    format!("M{} {}", n(first.x), n(first.y)) + &bends(points).map(step).collect::<String>()
+}
+
+/// Points along the line as it is painted, so close together that straight lines between them follow it.
+pub(crate) fn painted_points(points: &[Point]) -> Vec<Point> {
+    if !is_curved(points) {
+        return points.to_vec();
+    }
+    let mut painted = Vec::new();
+    for [from, first, second, to] in bends(points) {
+        for sample in 0..=CURVE_SAMPLES {
+            let done = f32::from(sample) / f32::from(CURVE_SAMPLES);
+            let left = 1.0 - done;
+            let mix = |of: fn(Point) -> f32| {
+                left.powi(3) * of(from) + 3.0 * left * done * (left * of(first) + done * of(second)) + done.powi(3) * of(to)
+            };
+            painted.push(Point { x: mix(|point| point.x), y: mix(|point| point.y) });
+        }
+    }
+    painted
 }
 
 /// A path through the points, with rounded corners.
