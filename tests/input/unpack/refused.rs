@@ -160,11 +160,14 @@ fn unreadable_zip_entries_are_reported() {
     for method in [1, 9, 12, 14, 93, 95, 98] {
         assert_eq!(refused("x", &changed(10, method), &open), because("x/a.txt", Refusal::UnknownMethod(u16::from(method))));
     }
-    // A wrong checksum, a size that is too large or too small, and an offset at which there is no file.
-    for (at, byte) in [(16, 99), (24, 99), (24, 2)] {
+    // A wrong checksum and a size that is too large show only at the end of the file.
+    for (at, byte) in [(16, 99), (24, 99)] {
         assert_eq!(refused("x", &changed(at, byte), &["x/a.txt", "x/b.txt"]), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
     }
-    assert_eq!(refused("x", &changed(43, 99), &open), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
+    // A size that is too small, and an offset at which there is no file.
+    for (at, byte) in [(24, 2), (43, 99)] {
+        assert_eq!(refused("x", &changed(at, byte), &open), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
+    }
     // Both records point at the first file.
     let mut overlapping = zip_of(&[("a.txt", &[b'a'; 1000]), ("b.txt", b"b")], options(Stored));
     let (first, second) = (overlapping.windows(4).position(|it| it == b"PK\x01\x02").unwrap(), last(&overlapping, b"PK\x01\x02"));
