@@ -2,8 +2,11 @@
 
 use std::sync::Mutex;
 
+use porthole_diagnose::result::answer::Answer;
 use porthole_diagnose::result::dismissal::Dismissal;
 use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::fix::Fix;
+use porthole_diagnose::result::incident::Incident;
 use porthole_model::object_ref::ObjectRef;
 use porthole_read::parse::correction::{CorrectedFields, Correction};
 use porthole_redact::aliases::HideOptions;
@@ -55,10 +58,14 @@ fn describe(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
         .iter()
         .map(|it| format!("{} {:?} {:?} {}: {} {:?}", it.rule, it.severity, it.confidence, it.subject, it.title.en, quotes(it)));
     let mut lines: Vec<String> = findings.collect();
-    for mut incident in report.diagnosis.incidents.clone() {
-        // A proof has the positions of its lines, which a link moves. The findings have the same lines.
-        incident.answer.proof.clear();
-        lines.push(without_context(&format!("{incident:?}")));
+    for Incident {
+        root, effects, severity, confidence, headline, hit, affected, still_works, at_risk, alternatives, settle, answer, ..
+    } in &report.diagnosis.incidents
+    {
+        // A link shortens and moves quoted lines, and a received fix says more about its context.
+        let answer = Answer { proof: Vec::new(), unnamed_error: None, fix: Fix::default(), ..(**answer).clone() };
+        let cause = (root, effects, severity, confidence, headline, alternatives, settle);
+        lines.push(without_context(&format!("{cause:?} {:?} {answer:?}", (hit, affected, still_works, at_risk))));
     }
     lines
 }
