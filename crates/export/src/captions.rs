@@ -1,5 +1,6 @@
 //! The text of diagram captions, in both languages.
 
+use porthole_model::topology::Quorum;
 use porthole_base::i18n::{Lang, Phrase, Text, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::strings::truncate;
@@ -51,8 +52,8 @@ fn phrase_of(caption: &Caption) -> Phrase {
             let roles = (!roles.is_empty()).then_some(roles);
             Phrase::untranslated([ip.as_ref(), roles, version.as_ref()].into_iter().flatten().cloned().collect::<Vec<_>>().join(" · "))
         }
-        Caption::Quorum { .. } => {
-            let (alive, needed) = quorum(caption);
+        Caption::Quorum(numbers) => {
+            let (alive, needed) = quorum(*numbers);
             Phrase { en: format!("{}, {}", alive.en, needed.en), zh: format!("{}，{}", alive.zh, needed.zh) }
         }
         Caption::ExpectedAbsent => text!("expected here, not in the list", "本应在此，列表中没有").phrase(),
@@ -125,7 +126,7 @@ fn of_objects(caption: &Caption) -> Phrase {
     }
 }
 
-/// The purpose of an edge and its port. `told` is whether the input shows the port; otherwise it is the default.
+/// The purpose of an edge and its port. Unless `is_configured`, the port is the default.
 pub(crate) fn purpose_and_port(what: &EdgePurpose, port: &str, is_configured: bool) -> Phrase {
     let what = match what {
         EdgePurpose::Command => text!("all kubectl commands, over HTTPS", "kubectl 发出的每条命令，经 HTTPS").phrase(),
@@ -168,8 +169,8 @@ fn grouped(n: u32) -> String {
 }
 
 /// The etcd quorum in two parts: how many members are alive, and how many more can fail.
-pub fn quorum(caption: &Caption) -> (Phrase, Phrase) {
-    let Caption::Quorum { members, alive, needed, spare } = caption else { return Default::default() };
+pub fn quorum(quorum: Quorum) -> (Phrase, Phrase) {
+    let (Quorum { members, alive, needed }, spare) = (quorum, quorum.failure_tolerance());
     (
         phrase!(
             "etcd quorum: {alive} of {members} alive",

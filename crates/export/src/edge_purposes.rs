@@ -55,7 +55,14 @@ pub fn line_at(scene: &Scene, at: Point, reach: f32) -> Option<usize> {
         let points = painted_points(&edge.points);
         points.iter().zip(points.iter().skip(1)).map(|(a, b)| distance(*a, *b)).fold(f32::INFINITY, f32::min)
     };
-    let edges = scene.edges.iter().enumerate().filter(|(_, it)| it.purpose.is_some()).map(|(at, it)| (at, of_edge(it)));
+    // A curve stays within the box around its corners.
+    let is_near = |edge: &Edge| {
+        let spans = |of: fn(&Point) -> f32| {
+            edge.points.iter().any(|point| of(point) <= of(&at) + reach) && edge.points.iter().any(|point| of(point) >= of(&at) - reach)
+        };
+        spans(|point| point.x) && spans(|point| point.y)
+    };
+    let edges = scene.edges.iter().enumerate().filter(|(_, it)| it.purpose.is_some() && is_near(it)).map(|(at, it)| (at, of_edge(it)));
     edges.filter(|(_, distance)| *distance <= reach).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(at, _)| at)
 }
 

@@ -95,7 +95,7 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::NodeLine { ip, roles, version } => {
             ip.as_deref().map_or(0.0, |it| ems(it) + 1.13) + ems(roles) + version.as_deref().map_or(0.0, |it| ems(it) + 1.13)
         }
-        Caption::Quorum { .. } => quorum_ems(),
+        Caption::Quorum(_) => quorum_ems(),
         Caption::ExpectedAbsent => 16.0,
         Caption::NamespaceNotPasted => 20.0,
         Caption::PlacedByCounting => 18.0,

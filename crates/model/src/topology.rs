@@ -71,7 +71,7 @@ impl ControlPlaneNode {
 }
 
 /// The etcd quorum, counted from pods.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Quorum {
     /// How many members there should be.
     pub members: u32,

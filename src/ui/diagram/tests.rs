@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use porthole_model::topology::Quorum;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
@@ -111,7 +112,7 @@ fn the_layout_reserves_room_for_the_words() {
     }
     assert!(too_wide.is_empty(), "{too_wide:#?}");
     for lang in Lang::ALL {
-        let (alive, needed) = quorum(&Caption::Quorum { members: 5, alive: 3, needed: 3, spare: 0 });
+        let (alive, needed) = quorum(Quorum::new(5, 3));
         assert!(ems(alive.get(lang)).max(ems(needed.get(lang))) <= quorum_ems(), "{alive:?} {needed:?}");
     }
 }
@@ -156,7 +157,7 @@ fn scene() -> Scene {
             parts.push(part(&id, Some(group), (x + 10.0, y, 110.0, 36.0), Content::Note(texts(&id))));
         }
     }
-    parts.push(part("gauge", None, (10.0, 200.0, 400.0, 40.0), Content::Gauge(Gauge { members: 3, alive: 2, needed: 2, warning: None })));
+    parts.push(part("gauge", None, (10.0, 200.0, 400.0, 40.0), Content::Gauge(Gauge { quorum: Quorum::new(3, 2), warning: None })));
     Scene { parts, ..Scene::default() }
 }
 

@@ -45,11 +45,11 @@ pub fn simulated(scene: &Scene, fates: &Fates) -> Scene {
 
 fn apply(part: &mut Part, fates: &Fates, is_off: bool) {
     if let (Content::Gauge(gauge), Some(alive)) = (&mut part.content, fates.etcd_members_left)
-        && alive < gauge.alive
+        && alive < gauge.quorum.alive
     {
-        gauge.alive = alive;
-        gauge.warning = (alive < gauge.needed).then(|| porthole_base::phrase!("quorum lost", "已失去法定人数"));
-        part.health = if alive < gauge.needed { Health::Broken } else { Health::Look };
+        gauge.quorum.alive = alive;
+        gauge.warning = (!gauge.quorum.has_majority()).then(|| porthole_base::phrase!("quorum lost", "已失去法定人数"));
+        part.health = if gauge.quorum.has_majority() { Health::Look } else { Health::Broken };
         return;
     }
     let mut fails = is_off || part.objects.iter().any(|id| fates.fails(id));

@@ -1,5 +1,6 @@
 //! Paints the etcd ring: its members, the quorum, and how many more members may fail.
 
+use porthole_model::topology::Quorum;
 use porthole_base::i18n::Lang;
 use porthole_base::order::SharedSort;
 use porthole_layout::diagram::chips::SMALL;
@@ -38,8 +39,8 @@ impl Member {
     }
 }
 
-pub(crate) fn gauge(scene: &Scene, part: &Part, quorum: &Gauge, lang: Lang) -> Svg {
-    let r = part.rect;
+pub(crate) fn gauge(scene: &Scene, part: &Part, gauge: &Gauge, lang: Lang) -> Svg {
+    let (r, quorum) = (part.rect, gauge.quorum);
     let mut members: Vec<(Point, Member)> = scene
         .edges
         .iter()
@@ -47,8 +48,8 @@ pub(crate) fn gauge(scene: &Scene, part: &Part, quorum: &Gauge, lang: Lang) -> S
         .filter_map(|it| Some((*it.points.last()?, member(it.health, quorum))))
         .collect();
     members.order_by(|a, b| a.0.x.total_cmp(&b.0.x));
-    let (alive, mut needed) = captions::quorum(&quorum.caption());
-    if let Some(loss) = &quorum.warning {
+    let (alive, mut needed) = captions::quorum(quorum);
+    if let Some(loss) = &gauge.warning {
         needed = porthole_base::phrase!("{needed}: {loss}", "{needed}：{loss}", needed = needed, loss = loss);
     }
     let (alive, needed) = (alive.get(lang), needed.get(lang));
@@ -81,7 +82,7 @@ pub(crate) fn gauge(scene: &Scene, part: &Part, quorum: &Gauge, lang: Lang) -> S
 }
 
 /// A member's state, from the health of its edge to the ring. If all members count as alive, none is shown as unknown.
-fn member(health: Health, quorum: &Gauge) -> Member {
+fn member(health: Health, quorum: Quorum) -> Member {
     match health {
         Health::Broken => Member::Down,
         Health::Unknown if quorum.alive < quorum.members => Member::Silent,
@@ -131,7 +132,7 @@ fn bar_width(members: u32) -> f32 {
 }
 
 /// A bar with one segment per member, live ones first, and a line at the quorum.
-fn majority(at: Point, &Gauge { members, alive, needed, .. }: &Gauge) -> Svg {
+fn majority(at: Point, Quorum { members, alive, needed }: Quorum) -> Svg {
     let segment = |i: u32| Rect { x: at.x + i as f32 * (SEGMENT + SEGMENT_GAP), y: at.y, w: SEGMENT, h: 13.0 };
     svg![
         (0..members).map(|i| rect(if i < alive { "dg-segment" } else { "dg-segment is-gone" }, segment(i), 4.0)).collect::<Svg>(),

@@ -56,10 +56,10 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
 
 /// A title as text. For the etcd ring, this includes both of its lines and whether the quorum holds.
 fn title(caption: &Caption, lang: Lang) -> String {
-    let Caption::Quorum { alive, needed, .. } = caption else { return caption_text(caption, lang) };
-    let (lives, allows) = quorum(caption);
+    let Caption::Quorum(numbers) = caption else { return caption_text(caption, lang) };
+    let (lives, allows) = quorum(*numbers);
     // Without a majority, the next caption says so.
-    let majority = (alive >= needed).then(|| text!("quorum holds", "满足法定人数").get(lang));
+    let majority = numbers.has_majority().then(|| text!("quorum holds", "满足法定人数").get(lang));
     [lives.get(lang), allows.get(lang)].into_iter().chain(majority).collect::<Vec<_>>().join(" ")
 }
 

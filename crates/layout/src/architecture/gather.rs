@@ -40,7 +40,7 @@ pub(crate) fn gauge(report: &Report, quorum: Quorum) -> Part {
     let health = if quorum.alive < quorum.members { Health::Look } else { Health::Ok };
     // An API server has printed the list, so the states of the members may be out of date.
     let warning = (!quorum.has_majority()).then(|| porthole_base::phrase!("quorum may be lost", "可能已失去法定人数"));
-    let gauge = Gauge { members: quorum.members, alive: quorum.alive, needed: quorum.needed, warning };
+    let gauge = Gauge { quorum, warning };
     Part { health, objects: objects.collect(), ..Part::new(PartId::Quorum, Content::Gauge(gauge)) }
 }
 

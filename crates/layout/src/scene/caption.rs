@@ -1,5 +1,6 @@
 //! The texts of a picture, as values.
 
+use porthole_model::topology::Quorum;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
@@ -36,17 +37,7 @@ pub enum Caption {
         /// Short version.
         version: Option<String>,
     },
-    /// The numbers of the quorum.
-    Quorum {
-        /// The total number of members.
-        members: u32,
-        /// Alive.
-        alive: u32,
-        /// Needed.
-        needed: u32,
-        /// How many more may fail.
-        spare: u32,
-    },
+    Quorum(Quorum),
     /// "expected here, not in the list".
     ExpectedAbsent,
     /// "in a namespace that was not pasted".

@@ -1,5 +1,6 @@
 //! What a part of a scene is, and what it says.
 
+use porthole_model::topology::Quorum;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
 use serde::{Deserialize, Serialize};
@@ -73,28 +74,31 @@ impl Content {
         }
     }
 
-    /// What it is called, and what else it says in reading order. This is for outputs that are plain text.
-    pub(super) fn title_and_remarks(&self) -> Option<(Caption, Vec<Caption>)> {
+    /// What it is called. This and [`Self::remarks`] are for outputs that are plain text.
+    pub(super) fn title(&self) -> Option<Caption> {
         Some(match self {
-            Self::Section { title, remark: second } | Self::Tick { label: title, clock: second } => {
-                (title.clone(), second.iter().cloned().collect())
-            }
-            Self::Endpoint { is_balanced, address } => {
-                (Caption::EndpointKind { balanced: *is_balanced }, address.iter().cloned().map(Caption::Verbatim).collect())
-            }
-            Self::Gauge(gauge) => (gauge.caption(), gauge.warning.iter().cloned().map(Caption::Words).collect()),
-            Self::Meter { label, .. } | Self::Label(label) => (label.clone(), Vec::new()),
-            Self::Lane { name, kind } => (name.clone(), vec![kind.clone()]),
-            Self::Callout(callout) => {
-                let mut captions = callout.captions().into_iter();
-                (captions.next()?, captions.collect())
-            }
-            _ => {
-                let texts = self.texts()?;
-                let settings = texts.settings.iter().map(|setting| Caption::Words(setting.phrase()));
-                (texts.name.clone(), texts.remarks().chain(settings).collect())
-            }
+            Self::Section { title, .. } | Self::Lane { name: title, .. } => title.clone(),
+            Self::Tick { label, .. } | Self::Meter { label, .. } | Self::Label(label) => label.clone(),
+            Self::Endpoint { is_balanced, .. } => Caption::EndpointKind { balanced: *is_balanced },
+            Self::Gauge(gauge) => Caption::Quorum(gauge.quorum),
+            Self::Callout(callout) => callout.captions().into_iter().next()?,
+            _ => self.texts()?.name.clone(),
         })
+    }
+
+    /// What else it says, in reading order.
+    pub(super) fn remarks(&self) -> Vec<Caption> {
+        match self {
+            Self::Section { remark, .. } | Self::Tick { clock: remark, .. } => remark.iter().cloned().collect(),
+            Self::Endpoint { address, .. } => address.iter().cloned().map(Caption::Verbatim).collect(),
+            Self::Gauge(gauge) => gauge.warning.iter().cloned().map(Caption::Words).collect(),
+            Self::Lane { kind, .. } => vec![kind.clone()],
+            Self::Callout(callout) => callout.captions().into_iter().skip(1).collect(),
+            _ => {
+                let Some(texts) = self.texts() else { return Vec::new() };
+                texts.remarks().chain(texts.settings.iter().map(|setting| Caption::Words(setting.phrase()))).collect()
+            }
+        }
     }
 
     /// Removes all that it says beyond its name.
@@ -161,18 +165,9 @@ impl Fold {
 /// The quorum of etcd.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gauge {
-    pub members: u32,
-    pub alive: u32,
-    pub needed: u32,
+    pub quorum: Quorum,
     /// What follows if too few are alive.
     pub warning: Option<Phrase>,
-}
-
-impl Gauge {
-    pub fn caption(&self) -> Caption {
-        let Self { members, alive, needed, .. } = *self;
-        Caption::Quorum { members, alive, needed, spare: alive.saturating_sub(needed) }
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -75,17 +75,17 @@ impl Part {
 
     /// What it is called. Unlike [`Texts::name`], it exists for a gauge or a lane too.
     pub fn title(&self) -> Option<Caption> {
-        self.content.title_and_remarks().map(|(title, _)| title)
+        self.content.title()
     }
 
     /// All that it says beyond its title, in reading order.
     pub fn remarks(&self) -> Vec<Caption> {
-        self.content.title_and_remarks().map_or_default(|(_, remarks)| remarks)
+        self.content.remarks()
     }
 
     /// Its title and its remarks.
     pub fn captions(&self) -> Vec<Caption> {
-        self.content.title_and_remarks().map_or_default(|(title, remarks)| std::iter::once(title).chain(remarks).collect())
+        self.title().into_iter().chain(self.remarks()).collect()
     }
 
     pub fn details(&self) -> &[Caption] {

@@ -193,6 +193,7 @@ fn is_among(part: &Part, ids: &[PartId]) -> bool {
 mod tests {
     use porthole_layout::diagram::{DiagramRequest, draw};
     use porthole_layout::scene::Gauge;
+    use porthole_model::topology::Quorum;
     use porthole_session::Session;
     use porthole_teach::examples::EXAMPLES;
     use porthole_teach::lesson::steps;
@@ -232,7 +233,7 @@ mod tests {
             let before = board("etcd", answered);
             assert!(!matches!(part(&before, &PartId::Quorum).content, Content::Gauge(_)), "the vote follows this step");
             let board = board("quorum-spare", answered);
-            assert_eq!(matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { alive: 2, .. })), answered);
+            assert_eq!(matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { quorum: Quorum { alive: 2, .. }, .. })), answered);
             assert_eq!(board.class_of(part(&board, &PartId::Kubectl)), HIDDEN);
         }
     }
@@ -262,7 +263,7 @@ mod tests {
         let board = board("failure", true);
         let off: Vec<&Part> = board.scene.parts.iter().filter(|it| board.class_of(it) == OFF).collect();
         assert!(off.len() > 1 && off.iter().all(|it| it.health != Health::Ok));
-        assert!(matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { alive: 1, .. })));
+        assert!(matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { quorum: Quorum { alive: 1, .. }, .. })));
         assert_eq!(part(&board, &PartId::Kubectl).health, Health::Broken);
     }
 }
