@@ -10,10 +10,13 @@ use porthole_model::part::PartId;
 use super::drawn::invariants::check_diagram;
 use crate::support::read;
 
-/// One line for each part, as `Broken: name; detail`, and for each arrow, as `Broken: from > to; label`.
+/// One line for each part, as `Broken: [letter] name; detail`, and for each arrow, as `Broken: from > to; label`.
 pub(super) fn words(scene: &Scene) -> String {
     let text = |caption: &Caption| caption_text(caption, Lang::En);
-    let of_part = |part: &Part| format!("{:?}: {}\n", part.health, part.captions().iter().map(text).collect::<Vec<_>>().join("; "));
+    let of_part = |part: &Part| {
+        let letter = part.letter.map_or_default(|letter| format!("[{letter}] "));
+        format!("{:?}: {letter}{}\n", part.health, part.captions().iter().map(text).collect::<Vec<_>>().join("; "))
+    };
     let name = |id: &PartId| title_text(scene.parts.iter().find(|part| part.id == *id).unwrap(), Lang::En);
     let arrows = scene.edges.iter().map(|edge| {
         format!("{:?}: {} > {}; {}\n", edge.health, name(&edge.from), name(&edge.to), edge.label.as_ref().map_or_default(text))
@@ -42,7 +45,7 @@ fn small_pastes_show_their_fault_and_their_calls() {
 #[test]
 fn the_fault_of_a_recording_is_red_and_says_why() {
     for (name, wanted) in [
-        ("redis-full", &["Broken: api > cache; memory full", "Broken: cache"][..]),
+        ("redis-full", &["Broken: api > cache; memory full", "Look: cache"][..]),
         ("redis-password", &["Broken: api > cache; login refused"]),
         ("rotated-password", &["Broken: api > db; password refused"]),
         ("connection-limit", &["Broken: booking > store; connections full"]),

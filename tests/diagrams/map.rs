@@ -117,7 +117,7 @@ fn a_shop_is_whole_on_a_laptop_with_few_crossings() {
     assert_eq!(arrows(&scene, Health::Broken), ["front > basket", "order > basket"]);
     assert_eq!(arrows(&scene, Health::Look), ["front > order", "shop.example.com > front"]);
     let looks = ["basket", "front", "stock"].map(|it| card(&scene, it).health);
-    assert_eq!(looks, [Health::Broken, Health::Look, Health::Unknown]);
+    assert_eq!(looks, [Health::Look, Health::Look, Health::Unknown], "the verdict is a warning");
     assert_eq!(["redis", "shop.example.com"].map(|it| symbol(card(&scene, it))), [Some(Symbol::Database), Some(Symbol::Entry)]);
     let callout = scene.parts.iter().find(|it| matches!(it.content, Content::Callout(_))).unwrap();
     assert_eq!(
@@ -134,6 +134,44 @@ fn an_arrow_leads_to_the_line_that_declares_it() {
     let Some(Caption::Reference { proof: Some(proof), .. }) = &edge.purpose else { panic!("{edge:?}") };
     let lines: Vec<&str> = explain(&report, proof).evidence.iter().map(|it| text.lines().nth(it.span.line as usize - 1).unwrap()).collect();
     assert!(matches!(lines.as_slice(), [only] if only.contains("redis:80")), "{lines:?}");
+}
+
+#[test]
+fn the_columns_stay_when_an_arrow_appears() {
+    for status in ["1/1     Running         ", "0/1     ImagePullBackOff"] {
+        let scene = draw(
+            &read(format!(
+                "$ kubectl get pods -n quay
+NAME                        READY   STATUS             RESTARTS   AGE
+berths-7d9c6b8f54-k2x8p     {status}   0          2d
+frontend-5b9c8b4c8f-x7k2p   1/1     Running            0          2d
+mongodb-0                   1/1     Running            0          2d
+"
+            )),
+            &laptop(),
+        );
+        let lefts = ["frontend", "berths", "mongodb"].map(|name| card(&scene, name).rect.x);
+        assert!(lefts.is_sorted_by(|one, next| one < next), "{status}: {lefts:?}");
+        assert_eq!(card(&scene, "mongodb").rect.h < 30.0, status.starts_with('0'), "only beside a fault is it a row");
+    }
+}
+
+#[test]
+fn namespaces_that_call_each_other_are_one_application() {
+    let stock = application("stock", "").replace("namespace: shop", "namespace: depot");
+    let pods = "$ kubectl get pods -A
+NAMESPACE   NAME                     READY   STATUS    RESTARTS   AGE
+shop        front-6d5f7c9b8d-m7vtz   1/1     Running   0          4d
+depot       stock-6d5f7c9b8d-x2k4q   1/1     Running   0          4d
+other       mill-6d5f7c9b8d-q8w2n    1/1     Running   0          4d
+$ kubectl get deployments,services -A -o yaml
+";
+    let scene = draw(&read([pods, &application("front", "stock.depot"), &stock].concat()), &laptop());
+    assert_eq!(check_diagram(&scene), [""; 0]);
+    assert_eq!(arrows(&scene, Health::Ok), ["front > stock"]);
+    let frames = ["front", "stock"].map(|name| title(&scene.parts[card(&scene, name).parent.unwrap()]));
+    assert_eq!(frames, ["Namespaces depot, shop"; 2]);
+    assert!(super::application::words(&scene).contains("stock; in depot"));
 }
 
 #[test]

@@ -1,18 +1,20 @@
-//! The map never lies. Five rules hold on every level, for the gallery, the test corpus, every fixture of a rule and every recording of the
+//! The map never lies. Its rules hold on every level, for the gallery, the test corpus, every fixture of a rule and every recording of the
 //! lab, and for every single failure in what-if.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_diagnose::result::finding::{Finding, Severity};
+use porthole_explain::incident::wait::Wait;
 use porthole_explain::whatif::failure::{Failure, What};
 use porthole_explain::whatif::{Fate, course};
-use porthole_export::picture::chain::{Step, places};
+use porthole_export::picture::chain::places;
 use porthole_export::picture::fates::Fates;
 use porthole_export::picture::simulated::simulated;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::face::{Format, Symbol};
-use porthole_layout::scene::{Caption, Content, Drawn, Edge, Fold, Health, Part, Scene};
+use porthole_layout::scene::{Caption, Content, Drawn, Edge, Fold, FrameRole, Health, Part, Scene};
+use porthole_layout::steps::Step;
 use porthole_model::calls::references;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -80,7 +82,28 @@ fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
     };
     match (&from.id, &to.id) {
         _ if edge.health >= Health::Look && is_reported_call() => true,
+        (_, PartId::Component { product, .. })
+            if let Some(wait) = Wait::ALL.into_iter().find(|wait| wait.product() == product)
+                && is_card(to)
+                && to.objects.is_empty() =>
+        {
+            let inside = scene.parts.iter().filter(|part| from.rect.contains(part.rect));
+            let mut pods = inside.flat_map(|part| &part.objects).filter_map(|id| report.cluster.pods.get(id));
+            wait == Wait::Registry || pods.any(|pod| pod.is_ready() != Some(true))
+        }
         _ if !is_card(from) && !is_card(to) => true,
+        // A Service leads to its namesake, or to the pods of its endpoints.
+        _ if edge.purpose == Some(Caption::JoinedByName) => {
+            has_kind(from, "Service") && (edge.health == Health::Unknown || is_named_together())
+        }
+        (PartId::Pod(service), _) if service.kind == Kind::Service && edge.proof() == Some(&from.id) => {
+            to.face().is_some_and(|face| face.symbol.is_workload())
+        }
+        (PartId::Group { name, .. }, PartId::Pod(service)) if name.ends_with("/node-port") => {
+            report.cluster.others.get(service).and_then(|service| service.at("spec.type")).is_some_and(|kind| kind.value == "NodePort")
+        }
+        // A workload leads to its own pod on a lost node.
+        (_, PartId::Pod(pod)) if edge.proof() == Some(&to.id) && pod.kind == Kind::Pod => from.title() == to.title(),
         _ if matches!(&edge.purpose, Some(Caption::Words(words)) if words.en == "typical connection") => edge.health == Health::Unknown,
         (PartId::Component { product, .. } | PartId::Product(product), _)
             if product == "kube-apiserver" && edge.health == Health::Broken =>
@@ -96,7 +119,7 @@ fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
             edge.health == Health::Unknown
         }
         (PartId::Component { product, .. }, _) if product == "load-balancer" => has_kind(to, "Service"),
-        (_, PartId::Component { product, .. }) => product == "registry",
+        (_, PartId::Component { .. }) => false,
         (_, PartId::Product(product)) => product.contains("dns"),
         (_, PartId::Group { by, .. }) if by == "nodes" => true,
 
@@ -126,7 +149,9 @@ fn wrong_colours(report: &Report, scene: &Scene, incident: usize) -> Vec<String>
         if is_card(it) && it.health == Health::Unknown && it.objects.iter().any(|id| failing.contains(id)) {
             found.push(format!("{:?} is grey, but fails", it.id));
         }
-        if it.health >= Health::Look && !it.objects.is_empty() && !says_why(it) {
+        let has_words_above =
+            it.parent.is_some_and(|parent| scene.parts[parent].frame().is_some_and(|frame| frame.role == FrameRole::Cause));
+        if it.health >= Health::Look && !it.objects.is_empty() && !says_why(it) && !has_words_above {
             found.push(format!("{:?} does not say why it is coloured: {:?}", it.id, it.captions()));
         }
         let has_state = |id: &ObjectRef| {
@@ -166,21 +191,25 @@ fn drawn_twice(scene: &Scene) -> Vec<String> {
         scene.parts.iter().any(|it| matches!(&it.id, PartId::Group { by, .. } if it.is_band() && wanted.contains(&by.as_str())))
     };
     let mut seen = BTreeSet::new();
-    let pods = scene.parts.iter().filter(|it| is_card(it) && has_band(&["namespace", "namespaces", "product"])).flat_map(|it| &it.objects);
+    // The revisions inside a card are a part of it.
+    let is_own = |part: &Part| is_card(part) && part.parent.is_none_or(|parent| !scene.parts[parent].is_card());
+    let pods = scene.parts.iter().filter(|it| is_own(it) && has_band(&["namespace", "namespaces", "product"])).flat_map(|it| &it.objects);
     pods.filter(|id| id.kind == Kind::Pod && !seen.insert(*id)).map(|id| format!("{id:?} is drawn twice")).collect()
 }
 
 /// A reference between two cards of one frame is an arrow.
 fn missing_arrows(report: &Report, scene: &Scene) -> Vec<String> {
+    let band_of =
+        |part: &Part| part.parent.and_then(|at| if scene.parts[at].frame().is_some() { scene.parts[at].parent } else { Some(at) });
     let is_in_map = |it: &&Part| {
-        let frame = it.parent.map(|at| &scene.parts[at].id);
+        let frame = band_of(it).map(|at| &scene.parts[at].id);
         it.face().is_some_and(|face| face.format == Format::Card) && matches!(frame, Some(PartId::Group { by, .. }) if by == "namespace")
     };
     let card_of = |id: &ObjectRef| scene.parts.iter().filter(is_in_map).find(|it| it.objects.contains(id));
     let mut found = Vec::new();
     for (holder, ends) in references(&report.cluster) {
         let Some(from) = card_of(holder) else { continue };
-        for to in ends.into_iter().filter_map(card_of).filter(|to| to.id != from.id && to.parent == from.parent) {
+        for to in ends.into_iter().filter_map(card_of).filter(|to| to.id != from.id && band_of(to) == band_of(from)) {
             if !scene.edges.iter().any(|edge| [&from.id, &to.id].iter().all(|id| [&edge.from, &edge.to].contains(id))) {
                 found.push(format!("no arrow {:?} → {:?}", from.id, to.id));
             }
@@ -214,10 +243,28 @@ fn undrawn_steps(report: &Report, scene: &Scene, incident: usize) -> Vec<String>
     if cards.iter().collect::<BTreeSet<_>>().len() < cards.len() {
         found.push("a card has two numbers".to_owned());
     }
-    let is_numbered =
-        |step: usize, id: &ObjectRef| numbers.iter().any(|(own, it)| *own == step || scene.parts[it.part].objects.contains(id));
+    let has = |at: usize, id: &ObjectRef| {
+        let framed = scene.parts.iter().filter(|part| part.parent == Some(at) && scene.parts[at].frame().is_some());
+        framed.chain([&scene.parts[at]]).any(|part| part.objects.contains(id))
+    };
+    let is_numbered = |step: usize, id: &ObjectRef| numbers.iter().any(|(own, it)| *own == step || has(it.part, id));
     let unnumbered = all.iter().enumerate().filter(|(step, finding)| is_drawn(&finding.subject) && !is_numbered(*step, &finding.subject));
     found.extend(unnumbered.map(|(_, finding)| format!("{} has no number", finding.rule)));
+    found
+}
+
+/// A card of the open incident never has a letter, and the frame of another incident is neutral.
+fn mixed_incidents(report: &Report, scene: &Scene, incident: usize) -> Vec<String> {
+    let subjects: BTreeSet<&ObjectRef> = findings(report, incident).into_iter().take(1).map(|finding| &finding.subject).collect();
+    let mut found = Vec::new();
+    for lettered in scene.parts.iter().filter(|part| part.letter.is_some()) {
+        let mut cards = scene.parts.iter().filter(|part| lettered.rect.contains(part.rect) && is_card(part));
+        if lettered.frame().is_some()
+            && (lettered.health != Health::Unknown || cards.any(|card| card.objects.iter().any(|id| subjects.contains(id))))
+        {
+            found.push(format!("{:?} looks like a part of the open incident", lettered.id));
+        }
+    }
     found
 }
 
@@ -274,6 +321,7 @@ fn broken_rules(name: &str, report: &Report) -> Vec<String> {
             if request.opened.is_empty() { undrawn_steps(report, &scene, incident) } else { Vec::new() },
             lost_parts(report, &scene, &request),
             drawn_twice(&scene),
+            mixed_incidents(report, &scene, incident),
             missing_arrows(report, &scene),
             empty_bands(&scene),
         ];

@@ -38,11 +38,16 @@ fn spread_out(scene: &Scene) -> Option<String> {
     None
 }
 
-/// Only a cause may be larger than its neighbours.
+/// The cards of a grid are equal. On a map, each column has its own width, and healthy cards beside a fault are rows.
 fn unequal_cards(scene: &Scene) -> Option<String> {
     let is_plain = |card: &&Part| {
         let has_callout = scene.parts.iter().any(|part| matches!(part.content, Content::Callout(_)) && card.rect.contains(part.rect));
-        card.parent.is_some() && !has_callout && card.reason().is_none()
+        let is_on_map = scene.parts.iter().any(|part| {
+            part.is_band()
+                && matches!(&part.id, PartId::Group { by, .. } if by == "namespace" || by == "product")
+                && part.rect.contains(card.rect)
+        });
+        card.parent.is_some() && !is_on_map && !has_callout && card.reason().is_none()
     };
     let plain: Vec<&Part> = cards(scene).into_iter().filter(is_plain).collect();
     for card in &plain {

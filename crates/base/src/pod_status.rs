@@ -34,6 +34,9 @@ pub enum PodState {
     Other,
 }
 
+/// Mounting volumes, setting up the network and pulling images takes a while.
+pub const STARTING_SECS: i64 = 600;
+
 const WORDS: [(PodState, &[&str]); 16] = [
     (Running, &["Running", "NotReady"]),
     (Completed, &["Completed", "Succeeded"]),

@@ -7,6 +7,7 @@ mod parts;
 pub mod selection;
 pub mod stage;
 pub mod start;
+pub mod wait;
 mod way;
 
 use std::collections::BTreeSet;

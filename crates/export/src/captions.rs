@@ -1,6 +1,5 @@
 //! The text of diagram captions, in both languages.
 
-use porthole_model::topology::Quorum;
 use porthole_base::i18n::{Lang, Phrase, Text, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::strings::truncate;
@@ -15,6 +14,7 @@ use porthole_layout::scene::{Caption, Fineness, Part, Texts};
 use porthole_model::part::Section;
 use porthole_model::products;
 use porthole_model::records::record;
+use porthole_model::topology::Quorum;
 
 /// A caption in the user's language, with hidden characters made visible.
 pub fn caption_text(caption: &Caption, lang: Lang) -> String {

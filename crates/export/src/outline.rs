@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::Lang;
 use porthole_base::phrase;
+use porthole_layout::diagram::chips::group;
 use porthole_layout::scene::{Caption, Content, Drawn, Face, Format, Health, Part, Scene};
 
 use crate::picture::steps::circled;
@@ -25,8 +26,13 @@ impl<'a> Outline<'a> {
         let is_kept = |it: &&Part| {
             !matches!(
                 it.content,
-                Content::Card(Face { format: Format::Stage, .. }, _) | Content::Meter { .. } | Content::Tick { .. } | Content::Label(_)
-            ) && (!matches!(it.content, Content::Section { .. }) || !has_titles)
+                Content::Card(Face { format: Format::Stage, .. }, _)
+                    | Content::Meter { .. }
+                    | Content::Tick { .. }
+                    | Content::Label(_)
+                    | Content::Track(..)
+            ) && it.id != group("progress", "")
+                && (!matches!(it.content, Content::Section { .. }) || !has_titles)
         };
         let parts: Vec<Option<&Part>> = scene.parts.iter().map(|it| Some(it).filter(is_kept)).collect();
         let mut inside = vec![Vec::new(); parts.len()];
@@ -62,7 +68,7 @@ pub(crate) fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<Stri
     let mut lines = Vec::new();
     if let Some(title) = part.title() {
         let numbers = part.steps.iter().map(|step| circled(*step));
-        lines.push(numbers.chain([words(&title)]).collect::<Vec<_>>().join(" "));
+        lines.push(numbers.chain(part.letter.map(|letter| format!("[{letter}]"))).chain([words(&title)]).collect::<Vec<_>>().join(" "));
     }
     lines.extend(part.remarks().iter().map(words));
     lines.retain(|line| !line.is_empty());

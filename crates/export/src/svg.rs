@@ -7,6 +7,7 @@ pub mod chip;
 pub mod decimal;
 pub mod edge;
 mod face;
+pub(crate) mod frame;
 pub(crate) mod gauge;
 pub(crate) mod head;
 pub(crate) mod icon;
@@ -19,6 +20,7 @@ mod section;
 pub mod shapes;
 mod symbols;
 pub(crate) mod timeline;
+mod track;
 pub mod tree;
 
 use porthole_base::i18n::Lang;

@@ -18,6 +18,7 @@ mod ghost;
 mod hosts;
 mod incident_lines;
 pub mod journey;
+mod letters;
 pub mod level;
 pub(crate) mod machines;
 mod map;
@@ -66,7 +67,7 @@ pub struct DiagramRequest {
     pub width: u32,
     /// The available height; 0 for no limit.
     pub height: u32,
-    /// The index of the open incident.
+    /// The index of the open incident. If there is none with that index, the architecture is drawn as that of a healthy cluster.
     pub incident: Option<usize>,
     /// Further objects to draw in full.
     pub objects: Vec<ObjectRef>,
@@ -230,14 +231,13 @@ pub fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut Diagra
         Level::Nodes => Some(hosts::draw(report, survey, inventory, focus, room)),
         Level::Namespace(name) => {
             let is_whole = request.namespace.is_none() && (is_only_map || !opening::is_live(&report.cluster));
-            let mut all = with_reason();
-            all.unfold(report, name);
-            Some(map::Map::of_namespace(all, focus, name, is_whole).scene(report, focus, room))
+            Some(namespace_map(report, focus, &survey.inventory, with_reason(), (name, is_whole), room).scene(report, focus, room))
         }
-        Level::Product(id) => Some(map::Map::of_product(with_reason(), focus, id)?.scene(report, focus, room)),
+        Level::Product(id) => Some(map::Map::of_product(report, with_reason(), focus, id)?.scene(report, focus, room)),
     };
     let of_map = || Some(Level::Namespace(is_only_map.then(|| opening::main_namespace(inventory))??.to_owned()));
-    if let Some(scene) = Level::of_request(request).or_else(of_map).and_then(|level| draw(&level)) {
+    if let Some(mut scene) = Level::of_request(request).or_else(of_map).and_then(|level| draw(&level)) {
+        letters::add(&mut scene, focus);
         return without_partial_counts(report, scene);
     }
     let mut scene = Scene::default();
@@ -249,7 +249,31 @@ pub fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut Diagra
             break;
         }
     }
+    letters::add(&mut scene, focus);
     without_partial_counts(report, scene)
+}
+
+/// The map of a namespace from the `focused` inventory. Its Services get their own cards if all of them fit.
+fn namespace_map(
+    report: &Ranked<'_>,
+    focus: &Focus<'_>,
+    plain: &map::Inventory,
+    mut focused: map::Inventory,
+    (name, is_whole): (&str, bool),
+    room: Size,
+) -> map::Map {
+    focused.unfold(report, name);
+    let joined = map::Map::of_namespace(report, focused, focus, name, is_whole);
+    if !joined.has_room_for_services() {
+        return joined;
+    }
+    let mut all = plain.clone();
+    map::ways_in::unfold(&mut all, report, name);
+    let mut all = all.focused(report, focus, None);
+    map::ways_in::mark(&mut all);
+    application::add_reason(report, &mut all, focus);
+    let unfolded = map::Map::of_namespace(report, all, focus, name, is_whole);
+    if unfolded.fits(report, focus, room) { unfolded } else { joined }
 }
 
 /// The areas of one level from top to bottom, each with as much detail as fits.

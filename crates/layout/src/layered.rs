@@ -22,19 +22,28 @@ const RESERVES: [f32; 6] = [0.0, 30.0, 70.0, 130.0, 220.0, f32::INFINITY];
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Node {
     pub size: Size,
-    pub tier: Tier,
-    /// Whether it stands beyond the frame, in a layer before or after those of the other nodes.
-    pub is_outside: bool,
+    pub column: Column,
 }
 
-/// Which layers a node prefers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tier {
-    /// The first, which it has to itself.
+/// The columns from left to right. Each has layers of its own, so no edge changes their order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Column {
+    /// What leads into the frame from outside.
+    Callers,
     Entry,
-    Application,
-    /// The last.
+    Services,
+    FrontEnd,
+    Applications,
     Data,
+    /// The settings and volumes of workloads.
+    Needs,
+    Outside,
+}
+
+impl Column {
+    pub(crate) fn is_in_frame(self) -> bool {
+        !matches!(self, Self::Callers | Self::Outside)
+    }
 }
 
 /// An edge between two different nodes. Long edges of one node and class may share their route.
@@ -59,6 +68,10 @@ pub(crate) struct Spacing {
     pub apart: f32,
     /// What the frame adds to the distances before and after its layers.
     pub frame: (f32, f32),
+    /// Downwards, the room for the title of a column.
+    pub title: f32,
+    /// Rightwards, a higher layer passes its cards without edges to a new one, if there is room.
+    pub height: f32,
 }
 
 /// The result, with its upper left corner at the origin.
@@ -71,20 +84,38 @@ pub(crate) struct Drawing {
     pub lines: Vec<Vec<Point>>,
 }
 
-/// Layers from left to right; `None` if they do not fit.
-pub(crate) fn rightwards(nodes: &[Node], edges: &[Edge], spacing: Spacing) -> Option<Drawing> {
-    let sizes: Vec<Size> = nodes.iter().map(|it| it.size).collect();
-    let mut layering = Layering::new(nodes, edges);
-    layering.share_singles(nodes);
-    let mut gaps = Gaps::across(&layering, &sizes, edges, spacing)?;
-    while let Some(wider) = layering.widened(nodes)
-        && let Some(its_gaps) = Gaps::across(&wider, &sizes, edges, spacing)
-    {
-        (layering, gaps) = (wider, its_gaps);
+/// Layers from left to right that fit their width.
+pub(crate) struct Rightwards {
+    layering: Layering,
+    gaps: Gaps,
+    sizes: Vec<Size>,
+    spacing: Spacing,
+}
+
+impl Rightwards {
+    pub(crate) fn new(nodes: &[Node], edges: &[Edge], spacing: Spacing) -> Option<Self> {
+        let sizes: Vec<Size> = nodes.iter().map(|it| it.size).collect();
+        let mut layering = Layering::new(nodes, edges);
+        layering.share_singles(&sizes, spacing.within);
+        let mut gaps = Gaps::across(&layering, &sizes, edges, spacing)?;
+        while let Some(wider) = layering.widened(&sizes, spacing)
+            && let Some(its_gaps) = Gaps::across(&wider, &sizes, edges, spacing)
+        {
+            (layering, gaps) = (wider, its_gaps);
+        }
+        Some(Self { layering, gaps, sizes, spacing })
     }
-    let mut slots = Slots::new(&layering, edges);
-    order::reduce_crossings(&mut slots);
-    Some(place::rightwards(&slots, &sizes, spacing, &gaps))
+
+    /// The height of the cards in the fullest layer.
+    pub(crate) fn height(&self) -> f32 {
+        self.layering.heights(&self.sizes, self.spacing.within).into_iter().fold(0.0, f32::max)
+    }
+
+    pub(crate) fn draw(&self, edges: &[Edge]) -> Drawing {
+        let mut slots = Slots::new(&self.layering, edges);
+        order::reduce_crossings(&mut slots);
+        place::rightwards(&slots, &self.sizes, self.spacing, &self.gaps)
+    }
 }
 
 /// Layers from top to bottom. A layer that is too wide continues in the next, so this fits every width that has room for one card.

@@ -34,6 +34,7 @@ pub(crate) mod objects;
 pub mod request;
 pub mod scene;
 pub(crate) mod site;
+pub mod steps;
 pub mod table;
 pub mod timeline;
 pub(crate) mod traffic;

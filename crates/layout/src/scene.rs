@@ -11,7 +11,7 @@ use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
 pub use self::caption::{Caption, Fineness};
-pub use self::content::{Callout, Content, Fold, Gauge, Mismatch, MismatchEnd, Texts};
+pub use self::content::{Callout, Content, Fold, Frame, FrameRole, Gauge, Mismatch, MismatchEnd, Passed, Texts};
 pub use self::face::{Face, Format, Head, Symbol};
 pub use self::part::Part;
 pub use self::setting::{Figure, Setting};
@@ -125,7 +125,7 @@ pub struct Edge {
 impl Edge {
     /// Whether it is an arrow of the application map. Those are neutral unless they fail, because a reference does not show that it works.
     pub fn is_reference(&self) -> bool {
-        matches!(self.purpose, Some(Caption::Reference { .. }))
+        matches!(self.purpose, Some(Caption::Reference { .. } | Caption::JoinedByName))
     }
 
     /// What to select in order to see its proof.

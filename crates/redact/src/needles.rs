@@ -24,8 +24,10 @@ impl Needles {
     /// The start of the first match at or after `from`.
     pub(crate) fn find(&self, text: &[u8], from: usize) -> Option<usize> {
         let rest = text.get(from..)?;
-        let is_short = self.fast.get().is_none() && self.searched.fetch_add(rest.len(), Ordering::Relaxed) + rest.len() < BYTES_WORTH_BUILDING;
-        let (automaton, kind) = if is_short { (&self.small, AhoCorasickKind::NoncontiguousNFA) } else { (&self.fast, AhoCorasickKind::DFA) };
+        let is_short =
+            self.fast.get().is_none() && self.searched.fetch_add(rest.len(), Ordering::Relaxed) + rest.len() < BYTES_WORTH_BUILDING;
+        let (automaton, kind) =
+            if is_short { (&self.small, AhoCorasickKind::NoncontiguousNFA) } else { (&self.fast, AhoCorasickKind::DFA) };
         Some(from + automaton.get_or_init(|| build(self.words, kind)).find(rest)?.start())
     }
 }

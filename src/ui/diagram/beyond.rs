@@ -37,7 +37,10 @@ pub(crate) fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
 pub(crate) fn is_fault(part: &Part) -> bool {
     part.health == Health::Broken
         && part.focusable
-        && !matches!(part.content, Content::Band(_) | Content::Section { .. } | Content::Lane { .. })
+        && !matches!(
+            part.content,
+            Content::Band(_) | Content::Frame(_) | Content::Track(..) | Content::Section { .. } | Content::Lane { .. }
+        )
 }
 
 /// The side on which the part is furthest outside the viewport, and the distance.

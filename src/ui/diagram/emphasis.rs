@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use porthole_export::picture::chain::Step;
 use porthole_export::picture::changes::Marks;
 use porthole_layout::scene::{Edge, Health, Scene};
+use porthole_layout::steps::Step;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 

@@ -46,7 +46,7 @@ pub(crate) fn next_in_direction(scene: &Scene, from: usize, direction: Direction
 fn anchor(part: &Part) -> Point {
     let center = part.rect.center();
     match part.content {
-        Content::Band(_) => Point { x: center.x, y: part.rect.y + 20.0 },
+        Content::Band(_) | Content::Frame(_) => Point { x: center.x, y: part.rect.y + 20.0 },
         _ => center,
     }
 }

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use porthole_model::topology::Quorum;
 use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
@@ -15,6 +14,7 @@ use porthole_layout::request::Grouping;
 use porthole_layout::scene::{Caption, Content, Drawn, Fineness, Gauge, Health, Part, Scene, Texts};
 use porthole_model::moment::MomentKind;
 use porthole_model::part::{PartId, Section};
+use porthole_model::topology::Quorum;
 
 use crate::ui::diagram::steer::{self, Direction};
 

@@ -22,12 +22,15 @@ pub(super) fn cause_card(app: &App) -> Html {
     }
 }
 
-/// The card that has the large words, with its callout.
+/// The card or the frame that has the large words, with what is inside it.
 fn only_cause(scene: &Scene) -> Option<Scene> {
-    let at = scene.parts.iter().position(|part| part.reason().is_some() && matches!(part.content, Content::Card(..) | Content::Chip(_)))?;
+    let at = scene
+        .parts
+        .iter()
+        .position(|part| part.reason().is_some() && matches!(part.content, Content::Card(..) | Content::Chip(_) | Content::Frame(_)))?;
     let card = scene.parts.get(at)?;
     let mut parts = vec![card.clone()];
-    parts.extend(scene.parts.iter().filter(|part| part.parent == Some(at)).cloned());
+    parts.extend(scene.parts.iter().skip(at + 1).filter(|part| card.rect.contains(part.rect)).cloned());
     for part in &mut parts {
         part.parent = None;
     }

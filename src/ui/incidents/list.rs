@@ -92,13 +92,19 @@ fn row_or_group(app: &App, all: &[Incident], Row { incidents, group }: &Row) -> 
         <li key={index}>
             <details class="incident-group">
                 <summary>
-                    { severity_mark(app, first.severity) }{ " " }{ prose(&app.p(&group.title)) }
+                    { letter(app, index) }{ severity_mark(app, first.severity) }{ " " }{ prose(&app.p(&group.title)) }
                     <span class="soft">{ prose(&app.p(&group.shared)) }</span>
                 </summary>
                 <FoldedRows app={app.clone()} incidents={incidents.clone()} />
             </details>
         </li>
     }
+}
+
+/// The letter that an incident has in the diagram while another one is open.
+fn letter(app: &App, index: usize) -> Html {
+    let letter = app.state.analysis.as_ref().and_then(|analysis| analysis.letter_of(index));
+    html! { if let Some(letter) = letter { <span class="incident-letter" data-letter={letter.to_string()} /> } }
 }
 
 #[derive(PartialEq, Properties)]
@@ -159,6 +165,7 @@ fn IncidentRow(props: &IncidentRowProps) -> Html {
         <li class={if is_open { "is-current" } else { "incident" }}>
             <button type="button" class={classes!("incident-row", severity_class(incident.severity))}
                 aria-current={is_open.then_some("true")} {onclick}>
+                if !is_open { { letter(app, index) } }
                 { severity_mark(app, incident.severity) }
                 <span class="incident-title">{ prose(&app.p(&incident.headline)) }</span>
                 if let Some(secs) = app.state.incident_age(index) {

@@ -9,12 +9,12 @@ use porthole_base::span::Span;
 use porthole_diagnose::result::finding::Finding;
 use porthole_diagnose::result::incident::{Effect, Incident};
 use porthole_diagnose::views::chain_steps::effect_groups;
-use porthole_export::picture::chain::Step;
 use porthole_export::picture::chain::closest;
 use porthole_export::picture::changes::Marks;
 use porthole_export::picture::locate::locate;
-use porthole_export::picture::steps;
 use porthole_layout::scene::{Part, Scene};
+use porthole_layout::steps;
+use porthole_layout::steps::Step;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
@@ -33,6 +33,8 @@ pub struct Analysis {
     pub(super) quiet: OnceCell<Rc<Scene>>,
     /// The marks of a comparison, or else those of repairs.
     pub marks: Rc<Marks>,
+    /// The letters with the indices of their incidents.
+    pub(super) letters: Vec<(char, Vec<usize>)>,
 }
 
 impl PartialEq for Analysis {
@@ -46,7 +48,12 @@ impl Analysis {
     /// In a comparison, `older` means that this is the result for the older output.
     pub fn new(run: u32, (summary, scene): (ReportSummary<'static>, Scene), older: bool) -> Self {
         let marks = summary.compared.first().map_or_else(|| Marks::of_repairs(&summary.diagnosis), |it| Marks::new(&it.differences, older));
-        Self { run, summary, scene: Rc::new(scene), quiet: OnceCell::new(), marks: Rc::new(marks) }
+        let letters = steps::letters(&summary.diagnosis);
+        Self { run, summary, scene: Rc::new(scene), quiet: OnceCell::new(), marks: Rc::new(marks), letters }
+    }
+
+    pub(crate) fn letter_of(&self, incident: usize) -> Option<char> {
+        self.letters.iter().find(|(_, incidents)| incidents.binary_search(&incident).is_ok()).map(|(letter, _)| *letter)
     }
 
     /// The scene without states.
@@ -58,6 +65,7 @@ impl Analysis {
     pub fn knows(&self, part: &PartId) -> bool {
         // Groups and objects may appear in another view's scene.
         matches!(part, PartId::Group { .. } | PartId::Pod(_) | PartId::Product(_))
+            || matches!(part, PartId::Component { node, .. } if node.is_empty())
             || self.scene.parts.iter().any(|it| it.id == *part)
             || matches!(part, PartId::Node(_) | PartId::Component { .. }) && locate(&self.scene, part, &[]).is_some()
             || self.summary.diagnosis.findings.iter().any(|finding| Self::undrawn(finding).as_ref() == Some(part))

@@ -16,12 +16,15 @@ pub fn line_faults(scene: &Scene) -> Vec<String> {
         for pair in edge.points.windows(2) {
             if pair[0].x != pair[1].x
                 && pair[0].y != pair[1].y
+                && find(&edge.from).frame().is_none()
                 && !find(&edge.from).face().is_some_and(|face| face.format == porthole_layout::scene::face::Format::Card)
             {
                 found.push(format!("{name} is slanted"));
             }
-            let cards =
-                scene.parts.iter().filter(|it| !matches!(it.content, Content::Section { .. } | Content::Band(_) | Content::Label(_)));
+            let cards = scene
+                .parts
+                .iter()
+                .filter(|it| !matches!(it.content, Content::Section { .. } | Content::Band(_) | Content::Frame(_) | Content::Label(_)));
             let crossed = cards.filter(|it| it.id != edge.from && it.id != edge.to && it.rect.overlaps(thin(pair[0], pair[1])));
             found.extend(crossed.map(|it| format!("{name} crosses {:?}", it.id)));
         }

@@ -1,9 +1,13 @@
 //! Invariants of the parts in a diagram.
 
 use porthole_layout::geometry::Rect;
-use porthole_layout::scene::Scene;
+use porthole_layout::scene::{Part, Scene};
 
 use super::edges::line_faults;
+
+fn is_inside(scene: &Scene, part: &Part, outer: usize) -> bool {
+    part.parent == Some(outer) || part.frame().is_some() && part.parent.is_some_and(|parent| scene.parts[parent].parent == Some(outer))
+}
 
 /// The layout errors of an architecture diagram: parts outside their parents or overlapping, and edges through parts.
 pub fn check_diagram(scene: &Scene) -> Vec<String> {
@@ -16,7 +20,7 @@ pub fn check_diagram(scene: &Scene) -> Vec<String> {
         }
         for other in &scene.parts[at + 1..] {
             // Bands contain other parts, and the quorum and edge labels may overlap them.
-            let is_covered = (part.is_band()) == (other.is_band()) && other.parent != Some(at);
+            let is_covered = part.is_area() == other.is_area() && !is_inside(scene, other, at);
             if part.id == other.id || is_covered && part.rect.overlaps(other.rect) {
                 found.push(format!("{:?} overlaps {:?}", part.id, other.id));
             }

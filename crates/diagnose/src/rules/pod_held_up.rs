@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use porthole_base::pod_status::STARTING_SECS;
 use porthole_base::time::age;
 use porthole_catalogue as catalogue;
 use porthole_model::component::{Placement, Role};
@@ -36,9 +37,6 @@ const COVERED_STATES: &str = " Running Completed Succeeded Pending CrashLoopBack
     StartError ContainerCannotRun ImagePullBackOff ErrImagePull InvalidImageName ErrImageNeverPull \
     ImageInspectError RegistryUnavailable SignatureValidationFailed CreateContainerConfigError \
     CreateContainerError Evicted ";
-
-/// Mounting volumes, setting up the network and pulling images takes a while.
-const STARTING_SECS: i64 = 600;
 
 /// What a state means.
 struct Meaning {

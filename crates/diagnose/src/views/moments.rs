@@ -78,6 +78,11 @@ pub fn of_open(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) ->
     if moments.len() < 2 { Vec::new() } else { moments }
 }
 
+/// Whether the moments are worth their room. The verdict already says that it fails, and for how long.
+pub fn adds_fact(moments: &[KeyMoment]) -> bool {
+    moments.len() > 2 || moments.iter().any(|moment| matches!(moment.stage, Stage::Change | Stage::Confirmed))
+}
+
 /// The moments of an incident of an earlier state, followed by those of its repair.
 pub(crate) fn of_past(
     cluster: &Cluster,

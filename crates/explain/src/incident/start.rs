@@ -9,9 +9,10 @@ use std::cmp::Reverse;
 use porthole_base::i18n::{Phrase, Text, thousands};
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
+use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
+use porthole_base::pod_status::STARTING_SECS;
 use porthole_base::span::Span;
-use porthole_base::{phrase, text};
 use porthole_catalogue::probe::Probe;
 use porthole_diagnose::read::standing::is_old;
 use porthole_diagnose::result::finding::Finding;
@@ -21,71 +22,9 @@ use porthole_model::pod::{Container, Pod};
 use porthole_model::query::pods::pod_status;
 use porthole_model::statement::{Carrier, Statement, statements_about};
 
-use crate::incident::stage::{Stage, failed_stage};
+use crate::incident::stage::{STAGES, Stage, failed_stage};
 use crate::incident::{Form, Group, Item, State, dependencies};
 use crate::words::ago;
-
-/// Each stage with its name and description.
-const STAGES: [(Stage, Text, Text); 10] = [
-    (
-        Stage::Accepted,
-        text!("Accepted", "创建"),
-        text!("The API server accepts the pod unless a quota or policy rejects it.", "API Server 接受该 Pod，除非配额或策略禁止。"),
-    ),
-    (
-        Stage::Scheduled,
-        text!("Scheduled", "调度"),
-        text!(
-            "The scheduler picks a node that has enough resources and meets the pod's constraints.",
-            "调度器寻找资源足够且允许运行该 Pod 的节点。"
-        ),
-    ),
-    (
-        Stage::Volumes,
-        text!("Volumes", "卷"),
-        text!("The kubelet mounts all volumes before creating any container.", "kubelet 先挂载所有卷，然后才创建容器。"),
-    ),
-    (
-        Stage::Network,
-        text!("Network", "网络"),
-        text!("The runtime creates the pod sandbox, and the network plugin connects it.", "容器运行时创建 Pod 沙箱，由网络插件接入网络。"),
-    ),
-    (
-        Stage::Init,
-        text!("Init containers", "Init 容器"),
-        text!("Init containers run in order, and each must succeed.", "Init 容器依次运行，每个都必须成功。"),
-    ),
-    (
-        Stage::Image,
-        text!("Image", "镜像"),
-        text!("The node pulls the image, or uses a cached copy if the pull policy allows.", "节点拉取镜像；拉取策略允许时使用本地缓存。"),
-    ),
-    (
-        Stage::Configured,
-        text!("Configured", "配置"),
-        text!(
-            "The container is created with its environment variables and mounts, including those from ConfigMaps and Secrets.",
-            "按配置创建容器：环境变量、挂载，以及引用的 ConfigMap 和 Secret。"
-        ),
-    ),
-    (Stage::Started, text!("Started", "启动"), text!("The runtime starts the container's command.", "容器运行时启动容器的命令。")),
-    (
-        Stage::StaysUp,
-        text!("Stays up", "持续运行"),
-        text!(
-            "If the container exits, the kubelet restarts it with a growing delay, by default up to 5 minutes.",
-            "如果容器退出，kubelet 会将其重启，间隔逐次加长，默认最长 5 分钟。"
-        ),
-    ),
-    (
-        Stage::Ready,
-        text!("Ready", "就绪"),
-        text!(
-            "Readiness probes check the container. Services send traffic only to ready pods.",
-            "就绪探针检查容器；Service 只把流量转发给已就绪的 Pod。"
-        ),
-    ),
-];
 
 /// Event and condition reasons, each with its stage and whether it indicates a failure.
 const REASONS: &[(&str, Stage, bool)] = &[
@@ -175,7 +114,15 @@ fn progress(pod: &Pod, fails: Option<Stage>) -> Option<Progress> {
     let connected = pod.conditions.get("PodReadyToStartContainers").is_some_and(|it| it.value.status == "True");
     Some(match pod.state() {
         // STATUS already shows `Init:0/N` before the sandbox exists.
-        _ if status.starts_with("Init:") => reported(Stage::Volumes).filter(|_| !connected).unwrap_or(at(Stage::Init)),
+        _ if status.starts_with("Init:") => {
+            let has_sandbox = connected
+                || pod.ip.is_some()
+                || !status.starts_with("Init:0/")
+                || pod.has_restarted()
+                || pod.containers.iter().any(is_running);
+            let from = if has_sandbox { Stage::Init } else { Stage::Volumes };
+            reported(Stage::Volumes).filter(|_| !connected).unwrap_or(Progress { from, ..at(Stage::Init) })
+        }
         PodState::Pending if pod.node.is_none() && fails <= Some(Stage::Scheduled) => at(Stage::Scheduled),
         PodState::Rejected => at(Stage::Scheduled),
         PodState::Creating if connected || status == "PodInitializing" => between(Stage::Image),
@@ -194,6 +141,10 @@ fn progress(pod: &Pod, fails: Option<Stage>) -> Option<Progress> {
         PodState::Running => Progress { fails: pod.is_ready() == Some(false), ..at(Stage::Ready) },
         _ => return None,
     })
+}
+
+fn is_running(container: &Container) -> bool {
+    container.state.as_ref().is_some_and(|state| state.value == "Running")
 }
 
 fn could_not_start(container: &Container) -> bool {
@@ -267,6 +218,13 @@ pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option
     let mut progress = pod.and_then(|pod| {
         progress(pod, if is_killed(pod) { Some(Stage::StaysUp) } else { error.and_then(stage_of).map(|(stage, _)| stage) })
     });
+    // The kubelet pulls images only after it has set up the volumes and the network.
+    if let Some((progress, pulling)) = progress.as_mut().zip(statements.first())
+        && pulling.reason == Some("Pulling")
+        && pod.is_some_and(|pod| pod_status(pod) == "ContainerCreating")
+    {
+        *progress = Progress { fails: pulling.age_secs.is_some_and(|secs| secs >= STARTING_SECS), ..at(Stage::Image) };
+    }
     // An init container goes through the later stages too.
     if let Some((progress, stage)) = progress.as_mut().zip(diagnosed).filter(|(own, stage)| own.to != Stage::Init || *stage < Stage::Init) {
         *progress = Progress { from: progress.from.min(stage), ..at(stage) };

@@ -2,9 +2,11 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
-use porthole_base::phrase;
+use porthole_base::order::SharedSort;
 use porthole_base::span::Span;
+use porthole_base::{phrase, text};
 use porthole_diagnose::command::command;
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::{Cluster, Inference};
 use porthole_model::component::Role;
 use porthole_model::hosting::hosting;
@@ -16,12 +18,19 @@ use porthole_model::topology::{ControlPlaneNode, Presence};
 
 use crate::articles::article_for;
 use crate::flags::config::explain_config;
+use crate::incident::wait::Wait;
 use crate::panel::draft::Draft;
 use crate::panel::{facts, pod, quorum, sentences, unknown};
 
 /// Explains a component, by product id, on a node.
 pub(crate) fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
     draft.article_of_product(product);
+    let has_pods = |wait: &Wait| *wait == Wait::Scheduler && draft.cluster().pods_of(Role::Scheduler).next().is_some();
+    if let Some(wait) = Wait::ALL.into_iter().find(|wait| wait.product() == product && node.is_empty() && !has_pods(wait))
+        && awaited(draft, wait)
+    {
+        return;
+    }
     let is_only_article = products::product(product).is_none() && product != "kubelet";
     if let Some(article) = article_for(product).filter(|_| node.is_empty() && (is_only_article || !draft.cluster().shows_state())) {
         return generic(draft, if is_only_article { article.name.phrase() } else { Phrase::untranslated(products::name(product)) });
@@ -45,6 +54,24 @@ pub(crate) fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
         Some(cni) => network(draft, product, node, cni),
         None => not_shown(draft, product, node),
     }
+}
+
+/// Explains what failing pods wait for. Returns `false` if none does.
+fn awaited(draft: &mut Draft<'_>, wait: Wait) -> bool {
+    let cluster = draft.cluster();
+    let mut pods: Vec<&Pod> = Vec::new();
+    for finding in draft.report().diagnosis.findings.iter().filter(|finding| finding.severity > Severity::Info) {
+        let named = finding.objects().filter_map(|id| cluster.pods.get(id));
+        pods.extend(named.filter(|pod| Wait::of(cluster, pod, finding).iter().any(|(own, _)| *own == wait)));
+    }
+    pods.order_by(|one, other| one.id.cmp(&other.id));
+    pods.dedup_by(|one, other| one.id == other.id);
+    let Some(first) = pods.first() else { return false };
+    draft.title(wait.name(), phrase!("not shown", "未显示"));
+    draft.add_sentence(wait.reason());
+    draft.add_serious_findings(&first.id);
+    draft.add_section(facts::pod_list(cluster, text!("Pods that wait", "正在等待的 Pod"), pods));
+    true
 }
 
 /// Explains a component of the generic diagram, which is shown when the text has no cluster state.

@@ -22,6 +22,7 @@ use crate::panel::{areas, object, pod, unknown};
 /// Explains the group of objects that share the value `name` of the property `by`.
 pub(crate) fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
     match by {
+        "finding" => frame(draft, name),
         "jobs" => finished_jobs(draft, name),
         "missing" => missing_part(draft, name),
         "namespace" | "workloads" | "victims" if has_namespace(draft, name) => namespace(draft, name),
@@ -34,6 +35,21 @@ pub(crate) fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
         "pods" => apart(draft, name == "waiting"),
         _ => nodes(draft, by, name),
     }
+}
+
+/// The frame around the cards of a step or an incident. Its name begins with the index of its finding.
+fn frame(draft: &mut Draft<'_>, name: &str) {
+    let at = name.split('/').next().and_then(|at| at.parse::<usize>().ok());
+    let Some(finding) = at.and_then(|at| draft.report().diagnosis.findings.get(at)) else { return unknown(draft, name) };
+    let role = if finding.is_root() {
+        text!("cause of an incident", "故障的起因")
+    } else {
+        text!("effect of an incident", "故障的影响")
+    };
+    draft.title(finding.brief().unwrap_or(&finding.title).clone(), role);
+    draft.add_serious_findings(&finding.subject);
+    let cluster = draft.cluster();
+    draft.add_section(pod_list(cluster, text!("Pods", "Pod"), finding.objects().filter_map(|id| cluster.pods.get(id))));
 }
 
 /// A part of a pod or a template on the application level, named `KIND/NAMESPACE/NAME/PART`.

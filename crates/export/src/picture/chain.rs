@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_layout::diagram::chips::heading_rect;
 use porthole_layout::geometry::{Point, Rect};
-use porthole_layout::scene::{Content, Drawn, Format, Part, Scene};
+use porthole_layout::scene::{Content, Drawn, Format, FrameRole, Part, Scene};
+use porthole_layout::steps::{MAX_TRIED, Step};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 
@@ -12,21 +13,10 @@ use crate::picture::locate::Located;
 
 /// Maximum number of markers for one step, which may cover hundreds of similar pods.
 const MAX_MARKERS: usize = 6;
-/// The findings of one step that are looked for in a scene.
-pub(crate) const MAX_TRIED: usize = 4 * MAX_MARKERS;
 /// Radius of a number's circle, in pixels.
 pub const RADIUS: f32 = 11.0;
 /// How far a number moves down to leave the heading above its part readable.
 const BELOW_HEADING: f32 = 8.0;
-
-/// Findings of one rule that share a cause.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Step {
-    /// Index of the step that causes this one; `None` for the root.
-    pub after: Option<usize>,
-    /// For each finding, its objects. The marker goes on the first one that is drawn.
-    pub about: Vec<Vec<ObjectRef>>,
-}
 
 /// The markers, as pairs of step index and location. A card has the first of its steps, so a later one can have no marker.
 pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
@@ -47,6 +37,11 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
                 break;
             }
             let Some(located) = place_of(about, &places) else { continue };
+            let frame = frame_of_step(scene, located);
+            if frame.is_some_and(|frame| places.iter().any(|(_, taken)| *taken == frame)) {
+                continue;
+            }
+            let located = frame.unwrap_or(located);
             let place = (at, kubelet_at_fault(scene, located).filter(|_| step.after.is_none()).unwrap_or(located));
             if !places.contains(&place) {
                 places.push(place);
@@ -66,6 +61,12 @@ pub fn number(places: &[(usize, Located)], step: usize) -> Option<usize> {
 fn takes_one(scene: &Scene, place: Located) -> bool {
     let part = scene.parts.get(place.part).filter(|_| place.cell.is_none());
     part.is_some_and(|it| matches!(it.content, Content::Card(..) | Content::Chip(_) | Content::Band(_)))
+}
+
+/// The frame that has the number for all its cards.
+fn frame_of_step(scene: &Scene, place: Located) -> Option<Located> {
+    let part = scene.parts.get(place.part)?.parent?;
+    scene.parts.get(part)?.frame().filter(|frame| frame.role != FrameRole::OtherIncident).map(|_| Located { part, cell: None })
 }
 
 /// The kubelet of the node at this place, if it is the cause. Every other kubelet is drawn as inferred.
@@ -99,7 +100,7 @@ pub fn numbers(scene: &Scene, places: &[(usize, Located)], corner: Point, scale:
     for (_, located) in places {
         let rect = located.rect(scene).unwrap_or_default();
         let is_row = scene.parts.get(located.part).is_some_and(|part| part.face().is_some_and(|face| face.format == Format::Row));
-        let is_band = scene.parts.get(located.part).is_some_and(|part| part.is_band());
+        let is_band = scene.parts.get(located.part).is_some_and(Part::is_band);
         let (x, y) = match located.cell {
             // A row has other rows above it, so the number replaces its icon.
             None if is_row => (rect.x + 14.0, rect.center().y),
@@ -148,6 +149,8 @@ pub fn closest<'a>(scene: &Scene, wanted: &[&'a ObjectRef]) -> BTreeMap<&'a Obje
             // Prefer the object's own part or card, then the chip of its workload, then its square, then any part that lists it.
             let distance = match (&it.content, &it.id) {
                 _ if it.is(object) => 0,
+                // A row with a part of a pod yields to the card of its workload.
+                (Content::Card(face, _), PartId::Group { .. }) if face.format == Format::Row => 1,
                 (Content::Card(..), _) => 0,
                 (Content::Chip(_), PartId::Pod(_) | PartId::Product(_)) => 1,
                 _ => 2 + it.objects.len(),

@@ -9,6 +9,7 @@ use porthole_layout::diagram::chips::group;
 use porthole_layout::diagram::level::Level;
 use porthole_layout::geometry::{Point, Rect, Size};
 use porthole_layout::scene::{Caption, Content, Health, Part, Scene, Texts};
+use porthole_layout::steps::{Step, letters, steps};
 use porthole_model::part::PartId;
 use porthole_model::query::pods::list_names;
 
@@ -16,10 +17,11 @@ use crate::captions::{caption_text, title_text};
 use crate::clean::printable;
 use crate::drawio::drawio;
 use crate::mermaid::mermaid;
-use crate::picture::chain::{RADIUS, Step, number, numbers, places};
+use crate::picture::chain::{RADIUS, number, numbers, places};
 use crate::picture::changes::Marks;
-use crate::picture::steps::{circled, number_parts, steps};
+use crate::picture::steps::{circled, number_parts};
 use crate::picture::symbols::symbols;
+use crate::svg::frame::letter;
 use crate::svg::labels::health;
 use crate::svg::shapes::{circle, n, rect, text, text_at, text_to};
 use crate::svg::tree::{Svg, svg};
@@ -43,6 +45,8 @@ pub struct Poster {
     /// A line of context, the title, and then one sentence for each step.
     pub(crate) texts: Vec<String>,
     steps: Vec<Step>,
+    /// The headlines of the other incidents that have a letter in the scene.
+    others: Vec<(char, String)>,
     /// What was repaired or has changed.
     marks: Marks,
     health: Health,
@@ -85,7 +89,14 @@ impl Poster {
             Some(Severity::Warning) => Health::Look,
             _ => Health::Ok,
         };
-        Self { scene, texts, steps, marks: Marks::of_repairs(diagnosis), health, lang }
+        let mut others = Vec::new();
+        for (letter, row) in
+            letters(diagnosis).into_iter().filter(|(letter, _)| scene.parts.iter().any(|part| part.letter == Some(*letter)))
+        {
+            let first = row.first().and_then(|at| diagnosis.incidents.get(*at));
+            others.extend(first.map(|first| (letter, printable(&first.headline.get(lang).replace('`', ""), MAX_TEXT_CHARS))));
+        }
+        Self { scene, texts, steps, others, marks: Marks::of_repairs(diagnosis), health, lang }
     }
 
     /// Makes it the picture of a comparison. `is_older` says that its scene is the earlier side.
@@ -99,7 +110,7 @@ impl Poster {
     /// Leaves only the product's name above the diagram.
     pub fn remove_answer(&mut self) {
         (self.texts, self.steps, self.health) = (vec!["Porthole".to_owned()], Vec::new(), Health::Ok);
-        self.marks = Marks::default();
+        (self.marks, self.others) = (Marks::default(), Vec::new());
     }
 
     /// The SVG document. `style` is the CSS to embed; without it, the light theme is used.
@@ -123,6 +134,11 @@ impl Poster {
         for (step, sentence) in texts.enumerate() {
             markers.push(marker(number(&places, step), Point { x: MARGIN + RADIUS, y: y + 11.5 }));
             write(&mut y, "dg-step-words", 3.0 * RADIUS, TEXT_COLUMN, sentence);
+            y += 2.0;
+        }
+        for (own, headline) in &self.others {
+            markers.push(letter(*own, Point { x: MARGIN + RADIUS, y: y + 11.5 }));
+            write(&mut y, "dg-step-words", 3.0 * RADIUS, TEXT_COLUMN, headline);
             y += 2.0;
         }
         let centres = numbers(scene, &places, Point { x: -MARGIN, y: -top }, 1.0);
@@ -174,6 +190,7 @@ impl Poster {
             .iter()
             .cloned()
             .chain(steps.iter().enumerate().map(|(step, it)| format!("{} {it}", circled(number(&places, step)))))
+            .chain(self.others.iter().map(|(letter, headline)| format!("[{letter}] {headline}")))
             .collect();
         let height = LINE * lines.len() as f32;
         let above = Rect { x: 0.0, y: -height - MARGIN, w: scene.size.w.max(MIN_WIDTH), h: height };

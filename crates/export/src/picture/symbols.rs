@@ -57,11 +57,13 @@ pub fn notation(scene: &Scene) -> Vec<(Svg, Text)> {
     if is_overview || scene.edges.iter().any(|edge| edge.health == Health::Unknown && matches!(edge.purpose, Some(Caption::Words(_)))) {
         all.push((path("dg-note", "M2 10h20"), text!("known connection, not shown in the text", "已知的连接，文本中未显示")));
     }
-    if !is_overview && uses(Drawn::Inferred) {
+    if !is_overview && scene.parts.iter().any(|part| part.presence == Drawn::Inferred && part.frame().is_none()) {
         all.push((icon::inferred(12.0, 10.0), text!("inferred", "推断得出")));
     }
-    if !is_overview && scene.edges.iter().any(|edge| edge.is_reference() && edge.health == Health::Unknown) {
-        all.push((path("dg-note", "M2 10h20"), text!("permitted or unconfirmed", "仅被允许或未确认")));
+    if scene.edges.iter().any(|edge| edge.purpose == Some(Caption::JoinedByName)) {
+        all.push((path("dg-note", "M2 10h20"), text!("inferred from names and states", "根据名称和状态推断")));
+    } else if !is_overview && scene.edges.iter().any(|edge| edge.is_reference() && edge.health == Health::Unknown) {
+        all.push((path("dg-note", "M2 10h20"), text!("permitted, usual or unconfirmed", "仅被允许、通常如此或未确认")));
     }
     all
 }

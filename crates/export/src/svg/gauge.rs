@@ -1,6 +1,5 @@
 //! Paints the etcd ring: its members, the quorum, and how many more members may fail.
 
-use porthole_model::topology::Quorum;
 use porthole_base::i18n::Lang;
 use porthole_base::order::SharedSort;
 use porthole_layout::diagram::chips::SMALL;
@@ -8,6 +7,7 @@ use porthole_layout::geometry::{Point, Rect};
 use porthole_layout::measure::{BOLD, HEAVY, ems};
 use porthole_layout::scene::{Gauge, Health, Part, Scene};
 use porthole_model::part::PartId;
+use porthole_model::topology::Quorum;
 
 use crate::captions;
 use crate::svg::chip::fit;

@@ -2,8 +2,8 @@
 
 use porthole_base::i18n::{Lang, Text};
 use porthole_base::strings::truncate;
-use porthole_base::text;
 use porthole_base::visible::reveal_for_page;
+use porthole_base::{phrase, text};
 use porthole_layout::measure::SHOWN_CHARS;
 use porthole_layout::scene::{Caption, Content, Drawn, Fold, Health, Part, Scene};
 use porthole_model::part::PartId;
@@ -27,6 +27,8 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
     });
     let mut pieces: Vec<String> = title.into_iter().chain((!details.is_empty()).then_some(details)).collect();
     pieces.extend(whole);
+    pieces
+        .extend(part.letter.map(|letter| phrase!("incident {letter}", "故障 {letter}", letter = letter.to_string()).get(lang).to_owned()));
     pieces.extend(unseen.iter().map(|it| caption_text(it, lang)));
     if matches!(part.content, Content::Mark(_)) {
         let lane = part.parent.and_then(|at| scene.parts.get(at)).map(|lane| title_text(lane, lang));
@@ -47,7 +49,7 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
     }
     // An area around other parts has no state of its own.
     // Nor has an object that the map knows only from its spec.
-    let is_declared = part.is_card() && part.health == Health::Unknown && part.cells.is_none();
+    let is_declared = (part.is_card() || part.frame().is_some()) && part.health == Health::Unknown && part.cells.is_none();
     if part.presence != Drawn::NotShown && !is_declared && (!part.is_band() || part.is_tile() || matches!(part.id, PartId::Node(_))) {
         pieces.push(health(part.health).get(lang).to_owned());
     }

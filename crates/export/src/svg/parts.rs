@@ -7,11 +7,13 @@ use porthole_model::part::PartId;
 use crate::captions::caption_text;
 use crate::svg::shapes::rect;
 use crate::svg::tree::{Svg, svg};
-use crate::svg::{band, card, chip, face, gauge, head, overview, panel, section, timeline};
+use crate::svg::{band, card, chip, face, frame, gauge, head, overview, panel, section, timeline, track};
 
 /// The children of a part's element.
 pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
-    match &part.content {
+    let painted = match &part.content {
+        Content::Frame(own) => frame::frame(part, own, lang),
+        Content::Track(texts, stages) => track::track(part, texts, stages, lang),
         Content::Card(face, texts) => match face.format {
             Format::Card => face::card(scene, part, *face, texts, lang),
             Format::Panel => panel::panel(part, *face, texts, lang),
@@ -38,7 +40,8 @@ pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
         Content::Mark(texts) => svg![timeline::mark(part), timeline::mark_label(scene, part, &caption_text(&texts.name, lang))],
         Content::Tick { label, clock } => timeline::tick(part, label, clock.as_ref(), lang),
         Content::Hidden => Svg::default(),
-    }
+    };
+    if part.letter.is_some() { svg![painted, frame::letter_of(part)] } else { painted }
 }
 
 pub fn health_class(health: Health) -> &'static str {
@@ -71,6 +74,8 @@ fn content_class(content: &Content) -> &'static str {
         Content::Mark(_) => "dg-mark",
         Content::Tick { .. } => "dg-tick",
         Content::Band(_) => "dg-group dg-band",
+        Content::Frame(_) => "dg-step-frame",
+        Content::Track(..) => "dg-track",
         Content::Chip(_) => "dg-card dg-chip",
         Content::Callout(_) => "dg-callout",
         Content::Label(_) => "dg-label",

@@ -41,6 +41,11 @@ pub fn group(by: &str, name: &str) -> PartId {
     PartId::Group { by: by.to_owned(), name: name.to_owned() }
 }
 
+/// The id of a part that is no object. Selecting it explains the pod or the workload `id`.
+pub(super) fn pod_part(id: &ObjectRef, name: &str) -> PartId {
+    group("pod", &[id.kind.name(), id.namespace.as_deref().unwrap_or_default(), &id.name, name].join("/"))
+}
+
 /// How many chips of at least `min` fit into a row.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a small whole number, at least 1")]
 pub(super) fn per_row(width: f32, min: f32) -> usize {
@@ -114,6 +119,10 @@ pub fn heading_rect(band: &Part) -> Rect {
     if matches!(band.id, PartId::Node(_)) {
         // The line to the API server comes down at the right.
         return Rect { x: x + PAD, y: y + 6.0, w: w - PAD - 26.0, h: NODE_HEADING - 14.0 };
+    }
+    if let Some(frame) = band.frame() {
+        let words = if frame.has_heading { frame.heading_height() - 12.0 } else { 0.0 };
+        return Rect { x: x + TITLE_INSET, y: y + 6.0, w: w - TITLE_INSET - PAD, h: words };
     }
     if band.is_tile() {
         return Rect { x: x + PAD, y: y + 6.0, w: w - 2.0 * PAD, h: TILE_HEADING - 12.0 };

@@ -282,7 +282,7 @@ fn tag(scene: &Scene, part: &Part, label: Text, health: Health) -> Option<Part> 
     let label = words(label.phrase());
     let w = (caption_ems(&label) * SMALL).ceil();
     let text_of = |other: &Part| match other.content {
-        Content::Band(_) => heading_rect(other),
+        Content::Band(_) | Content::Frame(_) => heading_rect(other),
         Content::Label(_) | Content::Section { .. } => other.rect,
         _ => Rect { y: other.rect.y + 8.0, h: other.rect.h - 12.0, ..other.rect },
     };

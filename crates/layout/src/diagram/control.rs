@@ -25,7 +25,7 @@ use crate::diagram::machines::Machine;
 use crate::diagram::on_nodes::OnNodes;
 use crate::diagram::wires::{Route, Wire};
 use crate::geometry::Rect;
-use crate::health::Ranked;
+use crate::health::{Ranked, Readiness};
 use crate::natural::compare_names;
 use crate::scene::{Caption, Drawn, Health, Part, Scene, Symbol};
 use crate::site::Site;
@@ -57,6 +57,8 @@ pub(super) struct ControlPlane {
     etcd_address: Option<String>,
     /// Whether the focus is on the agents of these nodes only, so that the components can stay folded.
     agents_first: bool,
+    /// Whether the folded components are left out then, as on the board of a class.
+    has_only_agents: bool,
     wants: Wants,
 }
 
@@ -104,7 +106,8 @@ impl ControlPlane {
             max_level: if stays_folded { 0 } else { max_level },
         };
         let (is_stacked, agents_first) = (topology.etcd == EtcdLayout::Stacked, (core.is_none() || is_overview) && agents > 0);
-        Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, wants }
+        let has_only_agents = focus.request.only_focus && !is_overview;
+        Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, has_only_agents, wants }
     }
 
     pub(crate) fn strip(&self) -> &[ObjectCard] {
@@ -251,6 +254,8 @@ impl Band for ControlPlane {
         let Some(entry) = &self.entry else { return canvas };
         if level == 0 {
             self.draw_strip(&mut canvas, 0.0, width);
+        } else if level == 1 && self.agents_first && self.has_only_agents {
+            self.draw_columns(&mut canvas, level, 0.0, width);
         } else if level == 1 && self.agents_first {
             self.draw_strip(&mut canvas, 0.0, width);
             let top = canvas.bottom() + GAP;
@@ -297,11 +302,18 @@ fn strip(report: &Report, members: &[Machine], quorum: Option<&(Part, Quorum)>) 
             return ObjectCard { presence: Drawn::NotShown, state: Some(words(unseen.phrase())), ..card };
         }
         card.dots = cards.iter().filter_map(|own| Some((own.objects.first()?.clone(), own.health))).collect();
-        let mut count = format!("{}/{}", cards.iter().filter(|it| matches!(it.health, Health::Ok | Health::Look)).count(), cards.len());
+        let (mut well, mut all) = (cards.iter().filter(|it| matches!(it.health, Health::Ok | Health::Look)).count(), cards.len());
         if let Some((ring, it)) = quorum.filter(|_| role == Role::Etcd) {
-            (card.health, count) = (card.health.max(ring.health), format!("{}/{}", it.alive, it.members));
+            (card.health, well, all) = (card.health.max(ring.health), it.alive as usize, it.members as usize);
         }
-        card.details.push(Caption::Verbatim(count));
+        // The state of the one that fails would be taken for that of all.
+        if (1..all).contains(&well) {
+            let count = phrase!("{well} of {all} ready", "{well}/{all} 就绪", well = well, all = all);
+            card.details.extend(card.state.replace(words(count)).into_iter().chain(card.brief.take().map(words)));
+            card.count = Readiness::default();
+        } else {
+            card.details.push(Caption::Verbatim(format!("{well}/{all}")));
+        }
         card
     };
     let mut chips: Vec<ObjectCard> = CORE.into_iter().map(chip).collect();

@@ -15,6 +15,8 @@ const COMFORTABLE_WIDTH: f32 = 1200.0;
 /// The narrowest layout that is enlarged to fill its room.
 const MIN_ENLARGED_WIDTH: f32 = 860.0;
 pub(super) const MAX_ZOOM: f32 = 1.3;
+/// By how much a room is enlarged, in turn, to show a diagram smaller.
+const REDUCTIONS: [f32; 6] = [1.0, 1.1, 1.2, 1.3, 1.45, 1.6];
 
 /// A horizontal part of the diagram.
 pub(super) trait Band {
@@ -50,6 +52,27 @@ pub(super) struct Wants {
     pub max_level: usize,
 }
 
+fn least_zoom(room: Size) -> f32 {
+    if room.h.is_finite() { (room.w / COMFORTABLE_WIDTH).clamp(1.0, MAX_ZOOM) } else { 1.0 }
+}
+
+/// What a room leaves for one band beside some `others`, each at its level.
+pub(super) fn room_beside(room: Size, others: &[(&dyn Band, usize)]) -> Size {
+    let zoom = least_zoom(room);
+    let w = room.w / zoom - 2.0 * MARGIN;
+    let taken: f32 = others.iter().map(|(band, level)| band.height(*level, w)).filter(|h| *h > 0.0).map(|h| h + GAP).sum();
+    Size { w, h: room.h / zoom - 2.0 * MARGIN - taken }
+}
+
+/// A room of the same shape in which the band of the focus is not folded. Its diagram is shown reduced.
+pub(super) fn room_for_focus(bands: &[&dyn Band], room: Size) -> Size {
+    let needed = (0..).zip(bands).filter_map(|(at, band)| band.wants().needed.map(|(level, rank)| (rank, at, level)));
+    let Some((_, first, level)) = needed.filter(|(rank, ..)| *rank < usize::MAX).min() else { return room };
+    let needs: Vec<(&dyn Band, usize)> = (0..).zip(bands).map(|(at, band)| (*band, if at == first { level.min(1) } else { 0 })).collect();
+    let mut rooms = REDUCTIONS.into_iter().map(|factor| Size { w: (room.w * factor).floor(), h: (room.h * factor).floor() });
+    rooms.find(|larger| room_beside(*larger, &needs).h + GAP >= 0.0).unwrap_or(room)
+}
+
 /// The bands from top to bottom, with their levels.
 pub(super) struct Stack<'a> {
     bands: &'a [&'a dyn Band],
@@ -64,7 +87,7 @@ pub(super) struct Stack<'a> {
 impl<'a> Stack<'a> {
     /// Fits the bands. A diagram with room to spare is laid out for a smaller room, so that it is shown enlarged.
     pub(crate) fn new(bands: &'a [&'a dyn Band], room: Size) -> Self {
-        let zoom = if room.h.is_finite() { (room.w / COMFORTABLE_WIDTH).clamp(1.0, MAX_ZOOM) } else { 1.0 };
+        let zoom = least_zoom(room);
         let fitted = |zoom: f32| Self::fitted(bands, Size { w: room.w / zoom, h: room.h / zoom });
         let larger = [MAX_ZOOM, 1.15].into_iter().filter(|it| *it > zoom && room.h.is_finite() && room.w / it >= MIN_ENLARGED_WIDTH);
         let larger = larger.filter(|it| bands.iter().all(|band| !band.is_cramped(room.w / it - 2.0 * MARGIN)));

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
-use porthole_diagnose::result::diagnosis::Limit;
-use porthole_diagnose::result::finding::Finding;
+use porthole_diagnose::result::diagnosis::{Diagnosis, Limit};
+use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_diagnose::result::incident::Incident;
 use porthole_diagnose::views::alike;
 use porthole_model::object_ref::ObjectRef;
@@ -14,7 +14,9 @@ use porthole_session::report::Report;
 
 use crate::diagram::card::ObjectCard;
 use crate::diagram::{DiagramRequest, faults_only, level};
+use crate::scene::Health;
 use crate::site::{Site, Whereabouts, whereabouts};
+use crate::steps::letters;
 
 /// An incident can have thousands of findings and objects. Only the first few are used.
 const MAX_FINDINGS: usize = 40;
@@ -28,12 +30,37 @@ pub(super) struct Focus<'a> {
     pub findings: Vec<(&'a Finding, Option<Whereabouts>)>,
     /// The causes of the other incidents in its row, which fail alike.
     pub alike: Vec<&'a Finding>,
+    /// The incidents that have a letter while this one is open.
+    pub others: Vec<OtherIncident<'a>>,
     /// The most important first, each once.
     pub objects: Vec<ObjectRef>,
     /// The objects that the user is searching for.
     pub found: Vec<ObjectRef>,
     /// The position of each of `objects`.
     ranks: BTreeMap<ObjectRef, usize>,
+}
+
+pub(super) struct OtherIncident<'a> {
+    pub letter: char,
+    /// The index of its root.
+    pub root: usize,
+    /// Its cause in a few words.
+    pub words: &'a Phrase,
+    /// The first objects of its causes, and then of its effects.
+    pub objects: Vec<&'a ObjectRef>,
+}
+
+fn other_incidents(diagnosis: &Diagnosis, open: usize) -> Vec<OtherIncident<'_>> {
+    let mut others = Vec::new();
+    for (letter, row) in letters(diagnosis).into_iter().filter(|(_, row)| !row.contains(&open)) {
+        let incidents = || row.iter().filter_map(|at| diagnosis.incidents.get(*at));
+        let Some((first, root)) = incidents().next().and_then(|first| Some((first, diagnosis.findings.get(first.root)?))) else { continue };
+        let findings = incidents().flat_map(Incident::findings).take(MAX_FINDINGS).filter_map(|at| diagnosis.findings.get(at));
+        let objects =
+            findings.flat_map(|finding| std::iter::once(&finding.subject).chain(finding.peers().iter().take(MAX_FINDINGS))).collect();
+        others.push(OtherIncident { letter, root: first.root, words: root.brief().unwrap_or(&first.headline), objects });
+    }
+    others
 }
 
 impl<'a> Focus<'a> {
@@ -66,7 +93,14 @@ impl<'a> Focus<'a> {
         let objects: Vec<ObjectRef> = all.filter(|it| it.kind != Kind::Cluster && set.insert(it.clone())).collect();
         let ranks = objects.iter().cloned().zip(0..).collect();
         let found = request.opened.iter().filter_map(level::found_object).collect();
-        Self { request, incident, findings, alike, objects, found, ranks }
+        let others = request.incident.filter(|_| incident.is_some()).map_or_default(|open| other_incidents(diagnosis, open));
+        Self { request, incident, findings, alike, others, objects, found, ranks }
+    }
+
+    /// Red, or amber if the verdict is only a warning.
+    pub(crate) fn colour_of_cause(&self) -> Health {
+        let severity = self.incident.map(|incident| incident.severity).or(self.findings.first().map(|(root, _)| root.severity));
+        if severity == Some(Severity::Critical) { Health::Broken } else { Health::Look }
     }
 
     pub(crate) fn has(&self, object: &ObjectRef) -> bool {

@@ -6,6 +6,7 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::component::Role;
+use porthole_model::object_ref::ObjectRef;
 
 use crate::architecture::gather::notes;
 use crate::canvas::Canvas;
@@ -13,7 +14,7 @@ use crate::diagram::application::Reason;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{group, words};
 use crate::diagram::control::{ControlPlane, set_purposes};
-use crate::diagram::fit::{Band, Wants};
+use crate::diagram::fit::{Band, Wants, room_for_focus};
 use crate::diagram::focus::Focus;
 use crate::diagram::level::Level;
 use crate::diagram::machines::{MAX_NAMED, MAX_PANELS, Machines, all_nodes};
@@ -60,7 +61,8 @@ pub(super) fn draw(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, 
     if focus.request.only_focus && !focus.is_empty() && bands.iter().any(|band| band.wants().needed.is_some()) {
         bands.retain(|band| band.wants().needed.is_some());
     }
-    let mut scene = stacked(&bands, room);
+    // A class talks about the parts in focus, so its picture gets smaller instead of folding them.
+    let mut scene = stacked(&bands, if focus.request.only_focus { room_for_focus(&bands, room) } else { room });
     let mut wires = control.wires(&scene);
     incident_lines::add(report, focus, &mut scene, &mut wires);
     connect(&mut scene, wires);
@@ -95,10 +97,14 @@ fn add_ons(report: &Ranked<'_>, workloads: &areas::Workloads<'_>, on_nodes: &OnN
     };
     let shows_all = focus.incident.is_none() || request.height == 0;
     cards.retain(|card| card.matters() || (!focus.shows_only_faults() && (shows_all || has_unplaced_pod(card))));
+    // The node that is the cause has its agents inside it.
+    let cause = focus.findings.first().map(|(root, _)| &root.subject).filter(|id| id.kind == Kind::Node);
+    let agents: Vec<ObjectRef> =
+        cause.map_or_default(|id| on_nodes.agents(report, &id.name)).into_iter().flat_map(|card| card.objects).collect();
+    cards.retain(|card| card.count.all == 0 || card.objects.iter().any(|id| id.kind == Kind::Pod && !agents.contains(id)));
     cards.order_by_key(ObjectCard::urgency);
     // What one node lacks is drawn in that node.
-    let is_of_node = focus.findings.first().is_some_and(|(root, _)| root.subject.kind == Kind::Node);
-    cards.splice(..0, ghost::card(focus).filter(|_| !is_of_node));
+    cards.splice(..0, ghost::card(focus).filter(|_| cause.is_none()));
     Shelf { fold: group("services", "+"), ..areas::services(cards) }
 }
 

@@ -8,13 +8,17 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::component::Role;
+use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
+use porthole_model::pod::Pod;
 
 use crate::canvas::Canvas;
+use crate::diagram::card::pods::of_pod;
 use crate::diagram::card::{ObjectCard, nodes};
 use crate::diagram::chips::{
-    GAP, HEADING, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, grid, group, limited, per_row, squares, strip_width,
+    GAP, HEADING, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, grid, group, limited, per_row, pod_part, squares,
+    strip_width,
 };
 use crate::diagram::control::CORE;
 use crate::diagram::fit::{Band, Wants};
@@ -22,12 +26,14 @@ use crate::diagram::focus::Focus;
 use crate::diagram::on_nodes::OnNodes;
 use crate::diagram::{arrivals, ghost};
 use crate::geometry::Rect;
-use crate::health::{Ranked, Readiness, pod_health};
+use crate::health::{Ranked, Readiness, is_serving, pod_health};
 use crate::nodes::capacity::{Meter, meters};
-use crate::scene::{Caption, Content, Face, Head, Health, Part};
+use crate::scene::{Caption, Content, Face, Head, Health, Part, Symbol};
 
 const MIN_PANEL: f32 = 225.0;
 const MIN_AGENT: f32 = 135.0;
+const MIN_VICTIM: f32 = 200.0;
+const VICTIM_ROWS: usize = 5;
 const MIN_NODE_CHIP: f32 = 190.0;
 /// Maximum number of nodes that get a panel.
 pub(super) const MAX_PANELS: usize = 60;
@@ -52,6 +58,8 @@ pub(super) struct Machine {
     /// The kubelet, and the pods that every node has.
     pub agents: Vec<ObjectCard>,
     pods: Vec<(ObjectRef, Health)>,
+    /// Its applications by name, if its failure is the cause of the open incident.
+    victims: Vec<ObjectCard>,
     meters: Vec<Meter>,
     /// The pods that could start here after a failure.
     arrivals: Vec<ObjectCard>,
@@ -89,11 +97,18 @@ impl Machine {
         let agents: Vec<ObjectCard> = absent.into_iter().chain([kubelet]).chain(others).collect();
         let lit = agents.iter().filter(|card| focus.request.parts.contains(&card.id));
         let rank = components.iter().map(|(_, card)| card).chain([&node]).chain(lit).filter_map(|card| focus.rank(card)).min();
+        let is_cause = node.is_faulty() && focus.findings.first().is_some_and(|(root, _)| root.subject == id);
+        let is_agent = |pod: &Pod| agents.iter().any(|agent| agent.objects.contains(&pod.id));
+        let (mut named, pods): (Vec<&Pod>, Vec<&Pod>) =
+            pods.into_iter().partition(|pod| is_cause && !is_agent(pod) && is_victim(report, pod));
+        // The user's applications come before the add-ons.
+        named.order_by_key(|pod| pod.component.is_some());
+        let victims = named.into_iter().map(|pod| victim(report, pod)).collect();
         let mut pods: Vec<_> = pods.into_iter().map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
         pods.order_by_key(|(_, health)| Reverse(*health));
         pods.truncate(MAX_SQUARES);
         let meters = listed.map_or_default(|node| meters(report, node));
-        Self { name: name.to_owned(), node, components, agents, pods, meters, arrivals: arrivals::cards(focus, name), rank }
+        Self { name: name.to_owned(), node, components, agents, pods, victims, meters, arrivals: arrivals::cards(focus, name), rank }
     }
 
     pub(crate) fn component(&self, role: Role) -> Option<&ObjectCard> {
@@ -132,9 +147,34 @@ impl Machine {
             canvas.add(Some(band), Rect { h: Face::LINE, ..area }, part);
             area.y += Face::LINE + 2.0;
         }
+        if !self.victims.is_empty() {
+            let columns = per_row(area.w, MIN_VICTIM);
+            let id = PartId::Section { of: format!("{}+", self.name), section: Section::Workloads };
+            let more = |rest: &[ObjectCard]| ObjectCard { is_fold: false, ..ObjectCard::more(id, rest, 0) };
+            let (mut cards, more) = limited(&self.victims, columns * VICTIM_ROWS, more);
+            cards.extend(&more);
+            let w = column_width(area.w, columns, GAP);
+            for row in cards.chunks(columns) {
+                for (at, card) in row.iter().enumerate() {
+                    card.draw_row(canvas, Some(band), Rect { x: area.x + at as f32 * (w + GAP), w, h: Face::ROW, ..area });
+                }
+                area.y += Face::ROW;
+            }
+            area.y += GAP;
+        }
         let y = if self.pods.is_empty() { area.y } else { squares(canvas, band, self.pods.clone(), area) + GAP - 3.0 };
         arrivals::draw(canvas, band, &self.name, &self.arrivals, Rect { y, ..area })
     }
+}
+
+fn is_victim(report: &Ranked<'_>, pod: &Pod) -> bool {
+    pod_health(report, pod) >= Health::Look || is_serving(report, pod) == Some(false)
+}
+
+/// A pod under the name of its workload, which has a card of its own.
+fn victim(report: &Ranked<'_>, pod: &Pod) -> ObjectCard {
+    let card = of_pod(report, Caption::Name(WorkloadId::around(pod).name().to_owned()), Symbol::Workload, pod);
+    ObjectCard { id: pod_part(&pod.id, "on-node"), health: Health::Look, ..card }
 }
 
 /// The version without build metadata: `v1.25.16` for `v1.25.16-12+92530656e308a8`.

@@ -1,12 +1,16 @@
-//! The level of a namespace or a product: its cards in layers by who calls whom, with their neighbours elsewhere.
+//! The level of a namespace or a product: its cards in fixed columns, ordered by who calls whom, with their neighbours elsewhere.
 //!
-//! `inventory` and `services` make the cards, `arrows` and `known` join them, and `incident` colours them. `selection` orders them by importance, `plan`
-//! places the first of them, and `panel` draws the result.
+//! `inventory` and `services` make the cards, `arrows` and `known` join them, and `incident` and `frames` mark them. `selection` orders them by
+//! importance, `plan` places the first of them in their `columns`, and `panel` draws the result.
 
 pub(super) mod arrows;
+mod blocks;
 mod callout;
 pub(super) mod cards;
+mod columns;
 mod counted;
+mod frames;
+mod graph;
 mod incident;
 mod index;
 pub(super) mod inventory;
@@ -15,17 +19,21 @@ mod names;
 pub(super) mod panel;
 mod permitted;
 pub(super) mod plan;
+mod progress;
+mod revisions;
 pub(super) mod selection;
 mod services;
 mod shared;
 mod sizes;
 pub(super) mod symbol;
-mod tiers;
+mod waits;
+pub(super) mod ways_in;
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_model::part::PartId;
 use porthole_model::records::naming_record;
@@ -33,12 +41,13 @@ use porthole_model::records::naming_record;
 pub(super) use self::inventory::Inventory;
 use crate::canvas::Canvas;
 use crate::diagram::chips::{group, words};
-use crate::diagram::fit::{Band, Wants};
+use crate::diagram::fit::{Band, Wants, room_beside};
 use crate::diagram::focus::Focus;
 use crate::diagram::level::Level;
 use crate::diagram::map::inventory::{Item, Layer};
 use crate::diagram::map::known::API_SERVER;
 use crate::diagram::map::plan::{Plan, Style, plans};
+use crate::diagram::map::progress::Progress;
 use crate::diagram::map::selection::Selection;
 use crate::diagram::opening::is_live;
 use crate::diagram::overview::areas;
@@ -49,7 +58,7 @@ use crate::health::Ranked;
 use crate::scene::{Caption, Drawn, Health, Part, Scene};
 
 /// How many plans are tried.
-const MAX_PLANS: usize = 13;
+const MAX_PLANS: usize = 16;
 /// Maximum number of cards: if they have to fit, if the user has unfolded them, and in a tile of the cluster level.
 const MAX_FITTED: usize = 60;
 const MAX_OPENED: usize = 200;
@@ -67,13 +76,15 @@ pub(super) struct Map {
     /// The arrows that are not between two of its cards, such as that from a product's frame to the API server.
     pub wires: Vec<Wire>,
     is_unfolded: bool,
+    /// Higher plans are not used.
+    max_height: f32,
     /// The plans for each width that was tried.
     plans: RefCell<Vec<(f32, Rc<[Plan]>)>>,
 }
 
 impl Map {
     /// With `is_whole`, the applications of all other namespaces are drawn too.
-    pub(crate) fn of_namespace(all: Inventory, focus: &Focus<'_>, name: &str, is_whole: bool) -> Self {
+    pub(crate) fn of_namespace(report: &Ranked<'_>, mut all: Inventory, focus: &Focus<'_>, name: &str, is_whole: bool) -> Self {
         let own = all.positions(&|item| item.namespace == name && is_of_application(item));
         let title = if name.is_empty() {
             phrase!("Applications", "应用")
@@ -93,12 +104,21 @@ impl Map {
         if is_whole {
             members.extend(all.positions(&|item| item.layer == Layer::Application && item.counted.is_empty()));
         }
+        let mut members = members.into_iter().collect();
+        waits::add(&mut all, &mut members, report, focus, false);
         Self::connected(all, focus, words(title), name, &own, members)
     }
 
     /// The cards `own` of a namespace on the cluster level. Other workloads keep their own place, unless these call them or a failing
     /// arrow joins them.
-    pub(crate) fn in_cluster(all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize]) -> Self {
+    pub(crate) fn in_cluster(
+        report: &Ranked<'_>,
+        mut all: Inventory,
+        focus: &Focus<'_>,
+        title: Caption,
+        name: &str,
+        own: &[usize],
+    ) -> Self {
         let has = |at: usize, test: &dyn Fn(&Item) -> bool| all.items.get(at).is_some_and(|item| test(item));
         let has_own_place = |item: &Item| item.card.symbol.is_workload() && item.card.presence == Drawn::Seen;
         let own: Vec<usize> = own.iter().copied().filter(|at| has(*at, &is_of_application)).collect();
@@ -113,11 +133,28 @@ impl Map {
             }
         }
         members.extend(all.positions(&|item| item.card.rank.is_some() && item.layer == Layer::Application && !has_own_place(item)));
+        let mut members = members.into_iter().collect();
+        waits::add(&mut all, &mut members, report, focus, true);
         Self::connected(all, focus, title, name, &own, members)
     }
 
-    fn connected(mut all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize], members: BTreeSet<usize>) -> Self {
-        let mut members = members.into_iter().collect();
+    /// The cards `own` of namespaces that call each other, as one application. Each card names its namespace.
+    pub(crate) fn across_namespaces(mut all: Inventory, focus: &Focus<'_>, names: &BTreeSet<&str>, own: &[usize]) -> Self {
+        let first = names.first().copied().unwrap_or_default();
+        let own: Vec<usize> = own.iter().copied().filter(|at| all.items.get(*at).is_some_and(|item| is_of_application(item))).collect();
+        let is_guest = |at: &usize| all.items.get(*at).is_some_and(|item| !item.card.symbol.is_workload());
+        let mut members: Vec<usize> = with_guests(&all, &own).into_iter().filter(|at| own.contains(at) || is_guest(at)).collect();
+        for at in &own {
+            if let Some(item) = all.items.get_mut(*at) {
+                (item.card, item.namespace) = (item.away_from_home(), first.to_owned());
+            }
+        }
+        known::call_webhook(&mut all, &mut members);
+        let title = phrase!("Namespaces {names}", "命名空间 {names}", names = names.iter().copied().collect::<Vec<_>>().join(", "));
+        Self::new(&all, focus, Part::band(group("namespaces", "connected"), words(title)), first, &own, &members)
+    }
+
+    fn connected(mut all: Inventory, focus: &Focus<'_>, title: Caption, name: &str, own: &[usize], mut members: Vec<usize>) -> Self {
         known::connect(&mut all, &mut members, false);
         known::call_webhook(&mut all, &mut members);
         Self::new(&all, focus, Part::band(group("namespace", name), title), name, own, &members)
@@ -143,7 +180,7 @@ impl Map {
         &self.heading.id
     }
 
-    pub(crate) fn of_product(mut all: Inventory, focus: &Focus<'_>, id: &str) -> Option<Self> {
+    pub(crate) fn of_product(report: &Ranked<'_>, mut all: Inventory, focus: &Focus<'_>, id: &str) -> Option<Self> {
         let own = areas::parts_of(&all, id);
         let namespace = all.items.get(*own.first()?)?.namespace.clone();
         let records: Vec<_> = own.iter().filter_map(|at| all.items.get(*at)?.card.record).collect();
@@ -153,6 +190,7 @@ impl Map {
         let mut members = with_guests(&all, &own);
         members.extend(all.positions(&|item| item.namespace == namespace && item.layer != Layer::Core && is_peer(item)));
         let mut members = members.into_iter().collect();
+        waits::add(&mut all, &mut members, report, focus, true);
         known::connect(&mut all, &mut members, true);
         let named = naming_record(id, records.into_iter().map(Some));
         let heading = Part::band_with(group("product", id), Caption::Product(named.to_owned()), [Caption::Component(named.to_owned())]);
@@ -167,7 +205,7 @@ impl Map {
     }
 
     fn new(all: &Inventory, focus: &Focus<'_>, mut heading: Part, namespace: &str, own: &[usize], members: &[usize]) -> Self {
-        let selection = Selection::new(all, namespace, members, focus);
+        let selection = Selection { has_titles: true, ..Selection::new(all, namespace, members, focus) };
         heading.add_details(panel::summary(own.iter().filter_map(|at| all.items.get(*at)).map(|item| &**item)));
         let elsewhere = all.items.iter().enumerate().filter(|(at, _)| members.binary_search(at).is_err()).map(|(_, item)| &**item);
         let is_unfolded = focus.request.height == 0 || ["workloads", "victims"].iter().any(|by| focus.is_opened(&group(by, namespace)));
@@ -180,8 +218,34 @@ impl Map {
             others,
             wires: Vec::new(),
             is_unfolded,
+            max_height: f32::INFINITY,
             plans: RefCell::default(),
         }
+    }
+
+    /// Whether Services share the cards of its workloads, and no call between these needs the width.
+    pub(crate) fn has_room_for_services(&self) -> bool {
+        let items = &self.selection.items;
+        let is_workload = |at: usize| items.get(at).is_some_and(|item| item.card.symbol.is_workload());
+        items.len() <= MAX_SMALL
+            && items.iter().any(|item| item.position.is_some() && item.card.objects.iter().any(|id| id.kind == Kind::Service))
+            && !self
+                .selection
+                .arrows
+                .iter()
+                .any(|arrow| is_workload(arrow.from) && is_workload(arrow.to) && items.get(arrow.to).is_some_and(|item| !item.is_awaited))
+    }
+
+    /// Whether all its cards fit from left to right into a room, above its notes.
+    pub(crate) fn fits(&self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> bool {
+        self.best_whole_plan(room_beside(room, &[(&self.others, 0), (&Line::note(report, focus), 0)])).is_some()
+    }
+
+    /// The level of the best plan for a room, if that has all cards from left to right.
+    fn best_whole_plan(&self, room: Size) -> Option<usize> {
+        let plans = self.plans(room.w);
+        let level = plans.iter().rposition(|plan| plan.height() <= room.h)?;
+        plans.get(level).filter(|plan| !plan.is_downwards && plan.cards.len() == self.selection.unfolded).map(|_| level)
     }
 
     pub(crate) fn scene(mut self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
@@ -195,7 +259,13 @@ impl Map {
         }
         let (close, note) = (Line::close(focus.request), Line::note(report, focus));
         let absent = areas::services(ghost::card(focus).into_iter().collect());
-        let all: [&dyn Band; 5] = [&close, &self, &absent, &self.others, &note];
+        let progress = Progress::new(report, focus, self.selection.items.iter().map(|item| &**item));
+        // The band says more than larger cards would.
+        let above_band = room_beside(room, &[(&absent, 1), (&progress, 1), (&self.others, 0), (&note, 0)]);
+        if progress.height(1, above_band.w) > 0.0 && self.best_whole_plan(above_band).is_some() {
+            self.max_height = above_band.h;
+        }
+        let all: [&dyn Band; 6] = [&close, &self, &absent, &progress, &self.others, &note];
         let mut scene = if focus.request.only_focus { stacked(&[&self], room) } else { stacked(&all, room) };
         connect(&mut scene, self.wires.clone());
         scene
@@ -244,16 +314,19 @@ fn with_guests(all: &Inventory, members: &[usize]) -> BTreeSet<usize> {
 impl Band for Map {
     fn draw(&self, level: usize, width: f32) -> Canvas {
         let plans = self.plans(width);
-        let Some(plan) = plans.get(level).or(plans.last()) else { return Canvas::default() };
+        let allowed = plans.iter().take(level + 1).rfind(|plan| plan.height() <= self.max_height);
+        let Some(plan) = allowed.or(plans.first()) else { return Canvas::default() };
         panel::draw(&self.selection, plan, &self.heading, self.around.as_ref())
     }
 
     /// On the cluster level, it gets its room before the other bands.
     fn wants(&self) -> Wants {
-        Wants { needed: self.around.as_ref().map(|_| (MAX_PLANS - 1, 0)), max_level: MAX_PLANS - 1, ..Wants::default() }
+        Wants { needed: self.around.as_ref().map(|_| (MAX_PLANS - 1, 0)), useful: MAX_PLANS - 1, max_level: MAX_PLANS - 1, forced: 0 }
     }
 
     fn is_cramped(&self, width: f32) -> bool {
-        self.plans(width).last().is_some_and(|plan| plan.is_cramped)
+        let plans = self.plans(width);
+        let best = plans.iter().rfind(|plan| plan.height() <= self.max_height);
+        best.is_none_or(|plan| plan.is_cramped || self.max_height.is_finite() && plan.cards.len() < self.selection.unfolded)
     }
 }

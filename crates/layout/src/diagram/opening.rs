@@ -20,6 +20,8 @@ use crate::health::Ranked;
 use crate::scene::{Drawn, Part, Scene};
 use crate::site::Site;
 
+const MAX_NEIGHBOURS: usize = 8;
+
 /// The levels to try. The first that shows every step of the incident is drawn, or else the last. `None` is the generic diagram.
 pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>) -> Vec<Option<Level>> {
     let cluster = &report.cluster;
@@ -36,7 +38,7 @@ pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'
     } else if shows_cluster(cluster, inventory) || namespace.is_none() {
         vec![workload, Some(Level::Cluster), namespace.filter(|_| has_incident)]
     } else {
-        vec![workload, failing_product(inventory), namespace]
+        vec![workload, failing_product(inventory).filter(|product| !has_few_neighbours(inventory, product)), namespace]
     };
     levels.into_iter().flatten().map(Some).collect()
 }
@@ -131,6 +133,15 @@ pub(super) fn failing_product(inventory: &Inventory) -> Option<Level> {
         parts.iter().filter_map(|at| inventory.items.get(*at)?.card.record).map(|record| (record.id, record)).collect();
     let are_connected = records.values().any(|from| records.keys().any(|to| from.id != *to && from.talks_to(to)));
     (are_connected && focused.iter().all(|at| parts.binary_search(at).is_ok())).then(|| Level::Product(id.to_owned()))
+}
+
+/// Whether the namespace of a product has a few other workloads. They fit beside it, and its database is often among them.
+fn has_few_neighbours(inventory: &Inventory, product: &Level) -> bool {
+    let Level::Product(id) = product else { return false };
+    let parts = areas::parts_of(inventory, id);
+    let Some(first) = parts.first().and_then(|at| inventory.items.get(*at)) else { return false };
+    let workloads = inventory.positions(&|item| item.namespace == first.namespace && item.card.symbol.is_workload()).len();
+    (1..=MAX_NEIGHBOURS).contains(&workloads.saturating_sub(parts.len()))
 }
 
 /// Whether every step of the open incident has a card or a row of its own. On the cluster level, its victims may be counted in their tiles.

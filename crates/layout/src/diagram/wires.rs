@@ -58,13 +58,13 @@ pub(super) fn part_of<'a>(scene: &'a Scene, object: &ObjectRef) -> Option<&'a Pa
 
 /// Adds a line for each wire whose ends were drawn.
 pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
-    let obstacle = |it: &Part| if it.is_band() { heading_rect(it) } else { it.rect };
+    let obstacle = |it: &Part| if it.is_area() { heading_rect(it) } else { it.rect };
     let mut taken: Vec<Rect> = scene.parts.iter().map(obstacle).collect();
     taken.extend(scene.parts.iter().filter(|it| it.is_band()).filter_map(cells_rect));
     taken.extend(scene.parts.iter().filter(|it| it.is_band() && it.parent.is_none()).filter_map(|it| remark_rect(scene, it)));
     let limit = scene.edges.len() + MAX_WIRES;
     let mut router = Router::new(taken.clone(), scene.size);
-    scene.parts.iter().filter(|it| it.is_band()).for_each(|it| router.avoid_border(it.rect));
+    scene.parts.iter().filter(|it| it.is_area()).for_each(|it| router.avoid_border(it.rect));
     let rect_of = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.rect);
     // Straight lines come first, so that the others go around them.
     wires.sort_by_cached_key(|it| {

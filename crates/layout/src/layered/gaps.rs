@@ -1,8 +1,8 @@
 //! The distances between the layers, with room for lines, labels and the frame.
 
 use crate::geometry::Size;
-use crate::layered::layers::{Layering, Zone};
-use crate::layered::{Edge, Spacing};
+use crate::layered::layers::Layering;
+use crate::layered::{Column, Edge, Spacing};
 
 /// How much more of the free width a gap gets for each of its lines, which need it to stay apart where they fan out.
 const WEIGHT_OF_LINE: f32 = 0.2;
@@ -55,7 +55,18 @@ impl Gaps {
             let plain = if lines > 0 { spacing.between.0 + 3.0 * lines.min(12) as f32 } else { spacing.apart };
             Gap { width: plain + frame, run: 0.0 }
         };
-        Self(lines_after(layering, edges).into_iter().zip(frame_after(layering, spacing)).map(gap).collect())
+        // A line that only passes needs no room to bend.
+        let mut ends = vec![0; layering.count()];
+        for edge in edges {
+            let (from, to) = (layering.of_node[edge.from], layering.of_node[edge.to]);
+            (ends[from.min(to)], ends[from.max(to) - 1]) = (1, 1);
+        }
+        let lines = lines_after(layering, edges).into_iter().zip(ends).map(|(lines, has_end)| lines * has_end);
+        let mut gaps: Vec<Gap> = lines.zip(frame_after(layering, spacing)).map(gap).collect();
+        for start in layering.starts().into_iter().skip(1) {
+            gaps[start - 1].width += spacing.title;
+        }
+        Self(gaps)
     }
 }
 
@@ -74,7 +85,7 @@ fn lines_after(layering: &Layering, edges: &[Edge]) -> Vec<usize> {
 /// The room for the frame in the gap after each layer.
 fn frame_after(layering: &Layering, spacing: Spacing) -> Vec<f32> {
     let mut room = vec![0.0; layering.count()];
-    let inside = layering.layers_of(Zone::Inside);
+    let inside = layering.layers_of(Column::is_in_frame);
     if !inside.is_empty() {
         room[inside.end - 1] = spacing.frame.1;
         if let Some(before) = inside.start.checked_sub(1) {

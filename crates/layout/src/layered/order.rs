@@ -10,7 +10,7 @@ const MAX_STARTS: usize = 24;
 const SWEEPS: usize = 4;
 const MAX_SIFTS: usize = 4;
 
-/// Nodes without edges come last in their layers.
+/// A node without edges comes first in its layer if its number is lower than those of the others, and else last.
 pub(super) fn reduce_crossings(slots: &mut Slots) {
     let split = |layer: &Vec<usize>| layer.iter().copied().partition::<Vec<usize>, _>(|slot| slots.is_single(*slot));
     let singles: Vec<Vec<usize>>;
@@ -38,7 +38,9 @@ pub(super) fn reduce_crossings(slots: &mut Slots) {
     }
     slots.layers = best.map_or_default(|(_, layers)| layers);
     for (layer, singles) in slots.layers.iter_mut().zip(singles) {
-        layer.extend(singles);
+        let first = layer.iter().copied().min().unwrap_or(0);
+        let (above, below) = singles.split_at(singles.partition_point(|single| *single < first));
+        *layer = [above, layer, below].concat();
     }
 }
 

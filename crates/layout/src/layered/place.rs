@@ -161,7 +161,8 @@ fn middles(slots: &Slots, sizes: &[Size], within: f32, max_height: f32) -> (Vec<
             }
         }
     }
-    (middle, height.ceil())
+    // The shares of the tracks can add up to a little more than their room.
+    (middle, (height - 0.01).ceil())
 }
 
 fn median(values: impl Iterator<Item = f32>) -> Option<f32> {

@@ -6,14 +6,17 @@ use proptest::test_runner::RngSeed;
 use super::*;
 
 fn graphs() -> impl Strategy<Value = (Vec<Node>, Vec<Edge>)> {
-    let tier = prop::sample::select(vec![Tier::Entry, Tier::Application, Tier::Data]);
-    let node = (110..250_u8, 40..120_u8, tier, prop::bool::weighted(0.2)).prop_map(|(w, h, tier, is_outside)| Node {
-        size: Size { w: w.into(), h: h.into() },
-        tier,
-        is_outside,
-    });
+    let column = prop::sample::select(vec![
+        Column::Callers,
+        Column::Entry,
+        Column::Applications,
+        Column::Applications,
+        Column::Data,
+        Column::Outside,
+    ]);
+    let node = (110..250_u8, 40..120_u8, column).prop_map(|(w, h, column)| Node { size: Size { w: w.into(), h: h.into() }, column });
     prop::collection::vec(node, 2..30).prop_flat_map(|nodes| {
-        let pairs = prop::collection::btree_set((0..nodes.len(), 0..nodes.len()), 1..=nodes.len() * 3 / 2);
+        let pairs = prop::collection::btree_set((0..nodes.len(), 0..nodes.len()), 0..=nodes.len() * 3 / 2);
         (
             Just(nodes),
             pairs.prop_map(|all| {
@@ -24,13 +27,14 @@ fn graphs() -> impl Strategy<Value = (Vec<Node>, Vec<Edge>)> {
 }
 
 fn spacing(width: f32) -> Spacing {
-    Spacing { width, within: 12.0, between: (32.0, 90.0), apart: 12.0, frame: (20.0, 20.0) }
+    Spacing { width, within: 12.0, between: (32.0, 90.0), apart: 12.0, frame: (20.0, 20.0), title: 0.0, height: 300.0 }
 }
 
 /// No outsider is in the smallest rectangle around the other cards.
 fn check_frame(drawing: &Drawing, nodes: &[Node]) {
-    let cards =
-        |is_outside: bool| drawing.cards.iter().zip(nodes).filter(move |(_, node)| node.is_outside == is_outside).map(|(card, _)| *card);
+    let cards = |is_outside: bool| {
+        drawing.cards.iter().zip(nodes).filter(move |(_, node)| node.column.is_in_frame() != is_outside).map(|(card, _)| *card)
+    };
     if let Some(frame) = cards(false).reduce(Rect::union) {
         assert!(cards(true).all(|card| !card.overlaps(frame)), "{drawing:?}");
     }
@@ -63,7 +67,7 @@ proptest! {
         check(&drawing, &edges, spacing.width);
         check_frame(&drawing, &nodes);
         prop_assert_eq!(&drawing, &downwards(&nodes, &edges, spacing));
-        if let Some(drawing) = rightwards(&nodes, &edges, spacing) {
+        if let Some(drawing) = Rightwards::new(&nodes, &edges, spacing).map(|layers| layers.draw(&edges)) {
             check(&drawing, &edges, spacing.width);
         check_frame(&drawing, &nodes);
         }
@@ -71,11 +75,11 @@ proptest! {
 }
 
 /// The column of each card, counted from the left.
-fn columns(nodes: &[(Tier, bool)], edges: &[(usize, usize)]) -> Vec<usize> {
+fn columns(nodes: &[Column], edges: &[(usize, usize)]) -> Vec<usize> {
     let size = Size { w: 100.0, h: 40.0 };
-    let nodes: Vec<Node> = nodes.iter().map(|&(tier, is_outside)| Node { size, tier, is_outside }).collect();
+    let nodes: Vec<Node> = nodes.iter().map(|&column| Node { size, column }).collect();
     let edges: Vec<Edge> = edges.iter().map(|&(from, to)| Edge { from, to, class: 0, label: 0.0 }).collect();
-    let cards = rightwards(&nodes, &edges, spacing(900.0)).unwrap().cards;
+    let cards = Rightwards::new(&nodes, &edges, spacing(900.0)).unwrap().draw(&edges).cards;
     let mut lefts: Vec<f32> = cards.iter().map(|card| card.x).collect();
     lefts.sort_by(f32::total_cmp);
     lefts.dedup();
@@ -83,13 +87,13 @@ fn columns(nodes: &[(Tier, bool)], edges: &[(usize, usize)]) -> Vec<usize> {
 }
 
 #[test]
-fn tiers_and_outsiders_have_their_columns() {
-    let [entry, app, data, outsider] = [(Tier::Entry, false), (Tier::Application, false), (Tier::Data, false), (Tier::Application, true)];
+fn columns_keep_their_order_with_and_without_edges() {
+    let [entry, app, data] = [Column::Entry, Column::Applications, Column::Data];
+    assert_eq!(columns(&[data, app, entry, app], &[]), [2, 1, 0, 1], "no edges");
     assert_eq!(columns(&[app, app, entry], &[(0, 1), (1, 2), (2, 0)]), [1, 2, 0], "a cycle starts at its entry");
     assert_eq!(columns(&[entry, app, data, app, data], &[(0, 1), (1, 2), (3, 4)]), [0, 1, 2, 1, 2], "two groups share their columns");
-    assert_eq!(columns(&[app, app, data, data], &[(0, 1), (1, 2), (0, 3)]), [0, 1, 2, 2], "stores are last");
-    assert_eq!(columns(&[outsider, app, data, outsider], &[(0, 1), (1, 2), (1, 3)]), [0, 1, 2, 3], "outsiders are at both sides");
-    assert_eq!(columns(&[entry, app, data, app], &[(0, 1), (1, 2)]), [0, 1, 2, 3], "spare width saves a row");
+    assert_eq!(columns(&[app, app, data], &[(0, 1), (0, 2)]), [0, 1, 2], "a store shares no layer with an application");
+    assert_eq!(columns(&[Column::Callers, app, data, Column::Outside], &[(0, 1), (1, 3)]), [0, 1, 2, 3], "outsiders are at both sides");
     let crowded = columns(&[[entry, app, data].as_slice(), &[app; 9]].concat(), &[(0, 1)]);
-    assert_eq!(crowded.get(2), crowded.iter().max(), "a store without edges is last");
+    assert_eq!((crowded[2], crowded.iter().max()), (3, Some(&3)), "a high column gets a second layer");
 }

@@ -1,11 +1,11 @@
 //! The texts of a picture, as values.
 
-use porthole_model::topology::Quorum;
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::time::Stamp;
 use porthole_model::moment::MomentKind;
 use porthole_model::part::{PartId, Section};
+use porthole_model::topology::Quorum;
 use serde::{Deserialize, Serialize};
 
 use crate::edge_purpose::EdgePurpose;

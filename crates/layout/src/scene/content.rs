@@ -1,11 +1,11 @@
 //! What a part of a scene is, and what it says.
 
-use porthole_model::topology::Quorum;
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
+use porthole_model::topology::Quorum;
 use serde::{Deserialize, Serialize};
 
-use crate::scene::{Caption, Face, Setting};
+use crate::scene::{Caption, Face, Health, Setting};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Content {
@@ -15,6 +15,10 @@ pub enum Content {
     Chip(Texts),
     /// An area with a heading. Without one, it only groups its parts.
     Band(Option<Texts>),
+    /// The cards of one step of the open incident, or of another incident.
+    Frame(Frame),
+    /// How far some pods got in their start. Its detail is their STATUS.
+    Track(Texts, Vec<Passed>),
     /// A title above other parts, without a border.
     Section {
         title: Caption,
@@ -60,7 +64,12 @@ pub enum Content {
 impl Content {
     pub fn texts(&self) -> Option<&Texts> {
         match self {
-            Self::Card(_, texts) | Self::Chip(texts) | Self::Note(texts) | Self::Client(texts) | Self::Mark(texts) => Some(texts),
+            Self::Card(_, texts)
+            | Self::Chip(texts)
+            | Self::Note(texts)
+            | Self::Client(texts)
+            | Self::Mark(texts)
+            | Self::Track(texts, _) => Some(texts),
             Self::Band(heading) => heading.as_ref(),
             _ => None,
         }
@@ -68,7 +77,12 @@ impl Content {
 
     pub fn texts_mut(&mut self) -> Option<&mut Texts> {
         match self {
-            Self::Card(_, texts) | Self::Chip(texts) | Self::Note(texts) | Self::Client(texts) | Self::Mark(texts) => Some(texts),
+            Self::Card(_, texts)
+            | Self::Chip(texts)
+            | Self::Note(texts)
+            | Self::Client(texts)
+            | Self::Mark(texts)
+            | Self::Track(texts, _) => Some(texts),
             Self::Band(heading) => heading.as_mut(),
             _ => None,
         }
@@ -81,6 +95,7 @@ impl Content {
             Self::Tick { label, .. } | Self::Meter { label, .. } | Self::Label(label) => label.clone(),
             Self::Endpoint { is_balanced, .. } => Caption::EndpointKind { balanced: *is_balanced },
             Self::Gauge(gauge) => Caption::Quorum(gauge.quorum),
+            Self::Frame(frame) => Caption::Words(frame.words.clone()),
             Self::Callout(callout) => callout.captions().into_iter().next()?,
             _ => self.texts()?.name.clone(),
         })
@@ -92,6 +107,7 @@ impl Content {
             Self::Section { remark, .. } | Self::Tick { clock: remark, .. } => remark.iter().cloned().collect(),
             Self::Endpoint { address, .. } => address.iter().cloned().map(Caption::Verbatim).collect(),
             Self::Gauge(gauge) => gauge.warning.iter().cloned().map(Caption::Words).collect(),
+            Self::Frame(frame) => frame.remark.iter().cloned().map(Caption::Words).collect(),
             Self::Lane { kind, .. } => vec![kind.clone()],
             Self::Callout(callout) => callout.captions().into_iter().skip(1).collect(),
             _ => {
@@ -160,6 +176,47 @@ impl Fold {
         };
         Caption::Words(words.phrase())
     }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Frame {
+    pub role: FrameRole,
+    /// What its cards have in common.
+    pub words: Phrase,
+    pub remark: Option<Phrase>,
+    /// A single card says its fault itself, so its frame is only an outline.
+    pub has_heading: bool,
+}
+
+impl Frame {
+    /// The distance from its top to its first card.
+    pub fn heading_height(&self) -> f32 {
+        match (self.has_heading, &self.remark) {
+            (false, _) => self.padding(),
+            (true, None) => 34.0,
+            (true, Some(_)) => 34.0 + Face::LINE,
+        }
+    }
+
+    /// The distance from its other sides to its cards.
+    pub fn padding(&self) -> f32 {
+        if self.has_heading { 9.0 } else { 5.0 }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FrameRole {
+    Cause,
+    Effect,
+    OtherIncident,
+}
+
+/// Whether a pod has passed a stage of its start, and where the stage is drawn, from the left of its track.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Passed {
+    pub x: f32,
+    /// `Unknown` if the text does not show it.
+    pub health: Health,
 }
 
 /// The quorum of etcd.

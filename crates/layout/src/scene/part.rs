@@ -7,7 +7,7 @@ use porthole_model::part::PartId;
 use serde::{Deserialize, Serialize};
 
 use crate::geometry::Rect;
-use crate::scene::{Caption, Cells, Content, Drawn, Face, Fold, Health, Texts};
+use crate::scene::{Caption, Cells, Content, Drawn, Face, Fold, Frame, FrameRole, Health, Texts};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Part {
@@ -29,6 +29,8 @@ pub struct Part {
     pub cells: Option<Cells>,
     /// The numbers of the steps that are about it, in a format that has no markers.
     pub steps: Vec<Option<usize>>,
+    /// The letter of its incident, if that is not the open one.
+    pub letter: Option<char>,
 }
 
 impl Part {
@@ -49,6 +51,7 @@ impl Part {
             focusable,
             cells: None,
             steps: Vec::new(),
+            letter: None,
         }
     }
 
@@ -121,9 +124,18 @@ impl Part {
         matches!(self.content, Content::Band(_))
     }
 
+    pub fn frame(&self) -> Option<&Frame> {
+        if let Content::Frame(frame) = &self.content { Some(frame) } else { None }
+    }
+
+    /// Whether other parts are inside it, and lines may enter it.
+    pub fn is_area(&self) -> bool {
+        matches!(self.content, Content::Band(_) | Content::Frame(_))
+    }
+
     /// Whether it is painted below the edges.
     pub fn is_ground(&self) -> bool {
-        matches!(self.content, Content::Band(_) | Content::Section { .. } | Content::Lane { .. } | Content::Tick { .. })
+        self.is_area() || matches!(self.content, Content::Section { .. } | Content::Lane { .. } | Content::Tick { .. })
     }
 
     /// The id of the component or add-on that it draws.
@@ -146,7 +158,10 @@ impl Part {
     }
 
     pub fn reason(&self) -> Option<&Phrase> {
-        self.texts()?.reason.as_ref()
+        match self.frame() {
+            Some(frame) => (frame.role == FrameRole::Cause).then_some(&frame.words),
+            None => self.texts()?.reason.as_ref(),
+        }
     }
 
     pub fn fold(&self) -> Option<Fold> {

@@ -233,7 +233,10 @@ mod tests {
             let before = board("etcd", answered);
             assert!(!matches!(part(&before, &PartId::Quorum).content, Content::Gauge(_)), "the vote follows this step");
             let board = board("quorum-spare", answered);
-            assert_eq!(matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { quorum: Quorum { alive: 2, .. }, .. })), answered);
+            assert_eq!(
+                matches!(part(&board, &PartId::Quorum).content, Content::Gauge(Gauge { quorum: Quorum { alive: 2, .. }, .. })),
+                answered
+            );
             assert_eq!(board.class_of(part(&board, &PartId::Kubectl)), HIDDEN);
         }
     }

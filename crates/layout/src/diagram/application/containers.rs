@@ -45,9 +45,9 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
         (panel.card.health.max(Health::Unknown), panel.settings.iter().any(|setting| setting.is_failing), role)
     });
     let main = main.map(|(at, _)| at);
-    // A pod without a fault shows all its settings.
+    // Beside a fault, the other containers show only the settings that fail.
     if subject.is_cause || panels.iter().flat_map(|panel| &panel.settings).any(|setting| setting.is_failing) {
-        for panel in &mut panels {
+        for (_, panel) in panels.iter_mut().enumerate().filter(|(at, _)| Some(*at) != main) {
             panel.settings.retain(|setting| setting.is_failing);
         }
     }

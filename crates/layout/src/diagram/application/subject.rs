@@ -15,7 +15,8 @@ use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
 use porthole_model::statement::{Carrier, Statement};
 
-use crate::diagram::chips::{group, words};
+use crate::diagram::chips::pod_part;
+use crate::diagram::chips::words;
 use crate::diagram::focus::Focus;
 use crate::diagram::generic;
 use crate::diagram::map::inventory::{Inventory, Item};
@@ -101,7 +102,7 @@ impl<'a> Subject<'a> {
 
     /// The id of a part that is no object. Selecting it explains the pod.
     pub(crate) fn part(&self, name: &str) -> PartId {
-        group("pod", &[self.id.kind.name(), self.id.namespace.as_deref().unwrap_or_default(), &self.id.name, name].join("/"))
+        pod_part(self.id, name)
     }
 
     /// The band around the containers.

@@ -8,7 +8,7 @@ use porthole_model::object_ref::ObjectRef;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::words;
 use crate::health::Ranked;
-use crate::scene::{Caption, Symbol};
+use crate::scene::Caption;
 
 /// The objects of a card are sorted so that the first ones have its findings.
 const MAX_OBJECTS: usize = 24;
@@ -22,6 +22,12 @@ impl ObjectCard {
 
     /// Gives a red or amber card a state if it has none. The known cause of another incident replaces a mere STATUS.
     pub(crate) fn explain_colour(&mut self, report: &Ranked<'_>) {
+        self.explain_colour_by(report, None);
+    }
+
+    /// The same for a card that may depend on the failing one with the name `needed`.
+    pub(crate) fn explain_colour_by(&mut self, report: &Ranked<'_>, needed: Option<&str>) {
+        let depends = needed.map(|name| words(phrase!("depends on {name}", "依赖 {name}", name = name)));
         if !self.is_faulty() || self.brief.is_some() {
             return;
         }
@@ -30,16 +36,11 @@ impl ObjectCard {
         let state = match alarm {
             Some((id, finding)) if finding.subject == *id && id.kind != Kind::Node && cause_of(finding).is_some() => cause_of(finding),
             _ if self.state.is_some() || self.lacks_pods() => return,
-            Some((id, finding)) => Some(of_finding(report, id, finding)),
-            None if self.symbol.is_workload() || self.symbol == Symbol::Entry => Some(affected()),
-            None => Some(words(phrase!("part of this fault", "与此故障有关"))),
+            Some((id, finding)) => Some(of_finding(report, id, finding, depends)),
+            None => depends.or_else(|| Some(words(phrase!("part of this fault", "与此故障有关")))),
         };
         self.state = state;
     }
-}
-
-fn affected() -> Caption {
-    words(phrase!("affected", "受影响"))
 }
 
 /// The words of an incident's root, if they say more than a state.
@@ -47,7 +48,7 @@ fn cause_of(finding: &Finding) -> Option<Caption> {
     finding.root_brief().filter(|_| !finding.is_bare_symptom()).cloned().map(words)
 }
 
-fn of_finding(report: &Ranked<'_>, id: &ObjectRef, finding: &Finding) -> Caption {
+fn of_finding(report: &Ranked<'_>, id: &ObjectRef, finding: &Finding, depends: Option<Caption>) -> Caption {
     let restarts = report.cluster.pods.get(id).and_then(|pod| pod.restarts.as_ref()).map_or(0, |restarts| restarts.value.count);
     let is_logged = finding.log_line().is_some();
     if let Some(call) = finding.call().filter(|call| call.from == *id) {
@@ -61,7 +62,7 @@ fn of_finding(report: &Ranked<'_>, id: &ObjectRef, finding: &Finding) -> Caption
     }
     // The words of a finding describe its subject, and not the other objects that it names.
     if finding.subject != *id {
-        return affected();
+        return depends.unwrap_or_else(|| words(finding.title.clone()));
     }
     match finding.brief() {
         Some(brief) => words(brief.clone()),

@@ -6,8 +6,8 @@ use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_diagnose::result::finding::{Finding, Severity};
+use porthole_explain::incident::wait::Wait;
 use porthole_model::object_ref::ObjectRef;
-use porthole_model::part::PartId;
 use porthole_model::topology::Presence;
 
 use crate::diagram::card::ObjectCard;
@@ -16,9 +16,8 @@ use crate::diagram::chips::words;
 use crate::diagram::focus::Focus;
 use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::callout::callout;
-use crate::diagram::map::cards::is_manifest;
 use crate::diagram::map::inventory::{Inventory, Item, Layer};
-use crate::diagram::opening::is_live;
+use crate::diagram::map::waits;
 use crate::health::Ranked;
 use crate::scene::{Drawn, Health, Symbol};
 use crate::site::Site;
@@ -126,13 +125,9 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
 
 /// Gives the card of a cause its colour and its words. Peers get the same, because the text does not show which of them failed first.
 fn mark_root(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>, root: &Finding) {
-    let is_mild = focus.incident.is_none_or(|incident| incident.affected.is_empty()) && root.severity < Severity::Critical;
     for id in std::iter::once(&root.subject).chain(root.peers()) {
         let Some(item) = all.find(report, id).and_then(|at| all.items.get_mut(at)) else { continue };
-        let is_ready = item.card.count.ready > 0;
-        let is_victim = !root.peers().is_empty();
-        let breaks_nothing = is_mild && (is_ready || is_victim || !is_live(&report.cluster) || is_manifest(&report.cluster, &item.card));
-        item.card.health = item.card.health.max(if breaks_nothing { Health::Look } else { Health::Broken });
+        item.card.health = focus.colour_of_cause();
         item.card.rank = item.card.rank.or(Some(focus.objects.len()));
         item.card.brief = root.root_brief().cloned();
     }
@@ -161,10 +156,8 @@ fn add_unreferenced(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>,
     // Workloads that fail alike may use different registries.
     let puller = cause.filter(|_| focus.targets(Site::Registry) && focus.alike.is_empty()).and_then(|at| Some((at, all.items.get(at)?)));
     if let Some((from, item)) = puller.filter(|(_, it)| it.card.symbol.is_workload()) {
-        let id = PartId::Component { product: "registry".to_owned(), node: String::new() };
-        let mut card = ObjectCard::new(id, words(phrase!("Image registry", "镜像仓库")), Symbol::Outside);
-        (card.presence, card.rank) = (Drawn::NotShown, Some(focus.objects.len()));
-        let registry = Item { layer: item.layer, ..Item::new(card, &item.namespace) };
+        let card = ObjectCard { rank: Some(focus.objects.len()), ..waits::card(Wait::Registry) };
+        let registry = Item { layer: item.layer, is_awaited: true, ..Item::new(card, &item.namespace) };
         let (to, fails) = (all.add(registry), phrase!("pull fails", "拉取失败"));
         let arrow = Arrow::known(from, to, fails.clone(), None);
         all.arrows.push(Arrow { health: Health::Broken, label: Some(words(fails)), is_call: false, ..arrow });
@@ -215,7 +208,7 @@ fn label_calls(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
         let Some(callee) = all.items.get_mut(to) else { continue };
         callee.card.rank = callee.card.rank.or(Some(focus.objects.len()));
         if call.is_callee_at_fault {
-            callee.card.health = callee.card.health.max(if is_at_cause { Health::Broken } else { Health::Look });
+            callee.card.health = callee.card.health.max(if is_at_cause { focus.colour_of_cause() } else { Health::Look });
             callee.card.list(&call.to);
             match finding.root_brief() {
                 Some(brief) => callee.card.brief = Some(brief.clone()),

@@ -1,6 +1,6 @@
 //! The cards of the map: one for each workload with its Services, and one for each entry. `arrows` adds what they refer to.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use porthole_base::kind::Kind;
@@ -15,12 +15,13 @@ use crate::diagram::card::ObjectCard;
 use crate::diagram::focus::Focus;
 use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::cards::{is_infrastructure, object, pods_of, workload, workload_id};
+use crate::diagram::map::frames::Framing;
 use crate::diagram::map::index::{CardIndex, Listings};
 use crate::diagram::map::shared::Shared;
-use crate::diagram::map::{arrows, counted, incident, permitted, services};
+use crate::diagram::map::{arrows, counted, frames, incident, permitted, revisions, services};
 use crate::health::Ranked;
 use crate::objects::object_ref;
-use crate::scene::{Drawn, Mismatch, Setting, Symbol};
+use crate::scene::{Drawn, Health, Mismatch, Setting, Symbol};
 use crate::traffic::routes::is_way_in;
 
 /// A selector can match thousands of pods. These many are enough to find their workloads.
@@ -28,6 +29,7 @@ pub(super) const MAX_ENDS: usize = 200;
 
 /// A card, and what the map needs to join and place it.
 #[derive(Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "each says something else about a card")]
 pub(in crate::diagram) struct Item {
     pub card: ObjectCard,
     /// Empty if it is unknown. An object without a namespace has that of the first card that refers to it.
@@ -49,6 +51,15 @@ pub(in crate::diagram) struct Item {
     /// Whether Helm runs it only to install or test a release.
     pub is_hook: bool,
     pub is_outside: bool,
+    /// Whether it is outside the namespace because failing pods wait for it.
+    pub is_awaited: bool,
+    /// Whether it is a Service that has left the card of its workload.
+    pub is_unfolded_service: bool,
+    /// Whether it is one line, because it is healthy beside a fault.
+    pub is_row: bool,
+    pub framing: Option<Rc<Framing>>,
+    /// The old and the new revision, if only one of them fails.
+    pub revisions: Vec<ObjectCard>,
     pub shared_words: u8,
 }
 
@@ -77,6 +88,11 @@ impl Item {
             reason: Vec::new(),
             is_hook: false,
             is_outside: false,
+            is_awaited: false,
+            is_unfolded_service: false,
+            is_row: false,
+            framing: None,
+            revisions: Vec::new(),
             shared_words: 0,
         }
     }
@@ -144,12 +160,26 @@ impl Inventory {
         }
         arrows::add(&mut all, report, focus);
         incident::mark(&mut all, report, focus);
-        for item in all.items.iter_mut().filter(|item| item.card.is_faulty()) {
-            item.card.explain_colour(report);
-        }
+        all.explain_colours(report, focus);
+        frames::mark(&mut all, report, focus);
         permitted::add(&mut all, report);
         all.fill_namespaces();
         all
+    }
+
+    fn explain_colours(&mut self, report: &Ranked<'_>, focus: &Focus<'_>) {
+        let name = |at: usize| self.items.get(at).filter(|item| item.card.is_faulty()).and_then(|item| item.name()).map(str::to_owned);
+        // Of several targets, the one of a red arrow comes last, and stays.
+        let with = |health: Health| self.arrows.iter().filter(move |arrow| arrow.is_call && arrow.health == health);
+        let failing = with(Health::Look).chain(with(Health::Broken));
+        let targets: BTreeMap<usize, String> = failing.filter_map(|arrow| Some((arrow.from, name(arrow.to)?))).collect();
+        let cause = focus.findings.first().and_then(|(root, _)| name(self.find(report, &root.subject)?));
+        let affected: BTreeSet<usize> =
+            focus.incident.iter().flat_map(|incident| &incident.affected).filter_map(|id| self.find(report, id)).collect();
+        for (at, item) in self.items.iter_mut().enumerate().filter(|(_, item)| item.card.is_faulty()) {
+            let needed = targets.get(&at).or(cause.as_ref().filter(|_| affected.contains(&at)));
+            item.card.explain_colour_by(report, needed.map(String::as_str));
+        }
     }
 
     /// The indices of the cards that pass a test.
@@ -228,7 +258,8 @@ impl Inventory {
         for id in indexed.chain(&holder).chain([&id]).chain(&by_name) {
             self.index.insert(id, at);
         }
-        let item = Shared::new(Item { layer, holder, position: Some(position), is_hook, ..Item::new(card, namespace) });
+        let revisions = if card.is_faulty() { revisions::rows(report, draft) } else { Vec::new() };
+        let item = Shared::new(Item { layer, holder, position: Some(position), is_hook, revisions, ..Item::new(card, namespace) });
         match self.items.get_mut(at) {
             Some(replaced) => *replaced = item,
             None => self.items.push(item),

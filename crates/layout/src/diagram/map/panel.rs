@@ -1,6 +1,6 @@
 //! Draws a namespace or a product as a panel with its map.
 
-use porthole_base::{phrase, text};
+use porthole_base::phrase;
 use porthole_model::part::PartId;
 
 use crate::canvas::Canvas;
@@ -31,15 +31,7 @@ pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Part, around: O
     let band = canvas.add(outer, frame, heading.clone());
     draw_plan(&mut canvas, (band, outer), selection, plan, by);
     let rest = selection.items.get(plan.cards.len()..).unwrap_or_default();
-    let first_beyond = |x: f32| plan.cards.iter().map(|(card, _)| card.x).filter(|own| *own >= x).reduce(f32::min);
-    let (before, after) = (first_beyond(0.0).filter(|x| *x < frame.x), first_beyond(frame.right()));
-    let titles =
-        [("callers", before, text!("Called by", "调用方")), ("outside", after.filter(|_| rest.is_empty()), text!("Outside", "外部"))];
-    for (name, x, title) in titles {
-        let Some(x) = x else { continue };
-        let line = Rect { x, y: frame.y + 7.0, w: 100.0, h: 18.0 };
-        canvas.add(outer, line, Part::section(group("area", name), words(title.phrase())));
-    }
+    let after = plan.cards.iter().map(|card| card.rect.x).filter(|x| *x >= frame.right()).reduce(f32::min);
     if !rest.is_empty() {
         let (n, id, cards) = (rest.len(), group("workloads", &selection.namespace), rest.iter().map(|item| &item.card));
         let more = if selection.has_only_faults && !rest.iter().any(|item| item.card.matters()) {
@@ -59,20 +51,27 @@ pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Part, around: O
 
 /// Draws the cards and arrows of a plan, moved by an offset. `parents` are those of the namespace's own cards and of the outsiders.
 pub(in crate::diagram) fn draw_plan(canvas: &mut Canvas, parents: (usize, Option<usize>), selection: &Selection, plan: &Plan, by: Point) {
-    for (title, line) in &plan.titles {
+    let parent = |is_outside: bool| if is_outside { parents.1 } else { Some(parents.0) };
+    // The chip for the folded cards takes the place of the last title.
+    let has_chip = |line: &Rect| plan.cards.len() < selection.items.len() && line.x > plan.frame.x && line.y < 0.0;
+    for (title, line, is_outside) in plan.titles.iter().filter(|(_, line, _)| !has_chip(line)) {
         let id = group("area", &format!("{}/{}", selection.namespace, title.en()));
-        canvas.add(Some(parents.0), line.shifted(by), Part::section(id, words(title.phrase())));
+        canvas.add(parent(*is_outside), line.shifted(by), Part::section(id, words(title.phrase())));
     }
-    for (item, (rect, head)) in selection.items.iter().zip(&plan.cards) {
-        item.draw(canvas, if item.is_outside { parents.1 } else { Some(parents.0) }, rect.shifted(by), *head);
+    let frames: Vec<usize> =
+        plan.frames.iter().map(|(part, is_outside)| canvas.add(parent(*is_outside), part.rect.shifted(by), part.clone())).collect();
+    for (item, card) in selection.items.iter().zip(&plan.cards) {
+        let parent = card.frame.and_then(|at| frames.get(at).copied()).or(parent(item.is_outside));
+        let short = card.lacks_words.then(|| item.without_words());
+        short.as_ref().unwrap_or(item).draw(canvas, parent, card.rect.shifted(by), card.head);
     }
-    for (at, line) in &plan.lines {
-        let Some(arrow) = selection.arrows.get(*at) else { continue };
-        let Some((from, to)) = selection.items.get(arrow.from).zip(selection.items.get(arrow.to)) else { continue };
+    for line in &plan.lines {
+        let Some(arrow) = selection.arrows.get(line.arrow) else { continue };
+        let Some(to) = selection.items.get(arrow.to) else { continue };
         canvas.connect(Edge {
-            from: from.card.id.clone(),
+            from: line.from.clone(),
             to: to.card.id.clone(),
-            points: line.iter().map(|it| it.shifted(by)).collect(),
+            points: line.points.iter().map(|it| it.shifted(by)).collect(),
             health: arrow.health,
             label: arrow.label.clone(),
             purpose: Some(arrow.purpose.clone()),

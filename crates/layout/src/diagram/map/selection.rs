@@ -11,8 +11,8 @@ use crate::diagram::chips::{group, words};
 use crate::diagram::focus::Focus;
 use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::inventory::{Inventory, Item, Layer};
-use crate::diagram::map::names;
 use crate::diagram::map::shared::Shared;
+use crate::diagram::map::{MAX_OPENED, names};
 use crate::scene::{Drawn, Health, Symbol};
 
 /// This many victims with a shared target become a group.
@@ -30,6 +30,8 @@ pub(in crate::diagram) struct Selection {
     /// How many of the first cards may be drawn. The others are Helm's hooks, or have no fault.
     pub unfolded: usize,
     pub has_only_faults: bool,
+    /// Whether its columns have titles. A tile of the cluster level has no room for them.
+    pub has_titles: bool,
 }
 
 impl Selection {
@@ -54,6 +56,7 @@ impl Selection {
             essential: 0,
             unfolded: 0,
             has_only_faults: focus.shows_only_faults(),
+            has_titles: false,
         };
         if focus.incident.is_some() && !focus.is_opened(&group("victims", namespace)) {
             selection.group_victims(focus);
@@ -61,6 +64,12 @@ impl Selection {
         selection.sort();
         selection.fold(focus.is_opened(&group("workloads", namespace)));
         names::drop_shared_prefix(&mut selection.items);
+        if focus.incident.is_some() && selection.items.iter().any(|item| item.card.rank.is_some()) {
+            for item in selection.items.iter_mut().take(MAX_OPENED).filter(|item| !item.card.matters()) {
+                // A row has no room to name another namespace.
+                item.is_row = !item.is_awaited && item.card.home.is_none();
+            }
+        }
         selection
     }
 
@@ -81,11 +90,13 @@ impl Selection {
                 && card.symbol.is_workload()
                 && card.count.ready < card.count.all
                 && !card.is_found
+                && !it.is_awaited
                 && (focus.alike.is_empty() || card.brief.is_none())
         };
         let victims: BTreeSet<usize> = (0..).zip(&self.items).filter(|(_, it)| is_victim(it)).map(|(at, _)| at).collect();
         let mut callers: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
-        for arrow in self.arrows.iter().filter(|it| victims.contains(&it.from)) {
+        let is_awaited = |at: usize| self.items.get(at).is_some_and(|item| item.is_awaited);
+        for arrow in self.arrows.iter().filter(|it| victims.contains(&it.from) && !is_awaited(it.to)) {
             callers.entry(arrow.to).or_default().insert(arrow.from);
         }
         let is_cause = |at: &usize| self.items.get(*at).is_some_and(|it| it.card.rank == Some(0));

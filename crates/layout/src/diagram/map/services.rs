@@ -104,12 +104,23 @@ fn namesake(all: &Inventory, report: &Ranked<'_>, service: &Other, stores: &[usi
     if let Some(similar) = WORKLOAD_ENDINGS.iter().find_map(|ending| named(&[stem, ending].concat())) {
         return Some(similar);
     }
+    if let Some(without_prefix) = without_shared_prefix(report, service, stem).and_then(named) {
+        return Some(without_prefix);
+    }
     let prefix = format!("{}-", Some(stem).filter(|stem| symbol::of_name(stem).is_some())?);
     let mut longer = stores.iter().copied().filter(|at| all.items.get(*at).is_some_and(|item| item.card.title().starts_with(&prefix)));
     longer.next().filter(|_| longer.next().is_none())
 }
 
-fn attach(report: &Ranked<'_>, card: &mut ObjectCard, service: &Other) {
+/// A name without the first word, if that is the namespace's name or begins the name of another Service too.
+fn without_shared_prefix<'a>(report: &Ranked<'_>, service: &Other, name: &'a str) -> Option<&'a str> {
+    let (first, rest) = name.split_once('-')?;
+    let namespace = service.id.namespace.as_deref();
+    let is_shared = || report.cluster.others_starting(&Kind::Service, namespace, &format!("{first}-")).nth(1).is_some();
+    (namespace == Some(first) || is_shared()).then_some(rest)
+}
+
+pub(super) fn attach(report: &Ranked<'_>, card: &mut ObjectCard, service: &Other) {
     if !card.objects.contains(&service.id) {
         // Groups keep only the first objects, so a Service goes before the pods.
         let at = card.objects.iter().take_while(|id| id.kind != Kind::Pod).count().max(1);

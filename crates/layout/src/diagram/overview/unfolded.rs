@@ -1,11 +1,14 @@
 //! The cluster level around an incident: one namespace or product as a map, and the rest in rows above and below it.
 
+use std::collections::BTreeSet;
+
 use porthole_model::product::Product;
 
 use crate::canvas::Canvas;
 use crate::diagram::fit::{Band, Wants};
 use crate::diagram::focus::Focus;
 use crate::diagram::level::Level;
+use crate::diagram::map::inventory::Layer;
 use crate::diagram::map::{Inventory, Map};
 use crate::diagram::opening;
 use crate::diagram::overview::namespaces::Namespaces;
@@ -14,32 +17,58 @@ use crate::diagram::overview::shelf::Shelf;
 use crate::diagram::overview::{middle, tile};
 use crate::geometry::{Point, Rect, Size};
 use crate::health::Ranked;
+use crate::scene::Drawn;
 
 /// The room for the other namespaces at each level of detail.
 const HEIGHTS: [f32; 7] = [72.0, 120.0, 146.0, 192.0, 260.0, 400.0, 2000.0];
 /// What an arrow and its label add to the gap between two bands.
 const ARROW: f32 = 14.0;
+/// More cards of connected namespaces stay in their tiles.
+const MAX_CONNECTED: usize = 24;
 const MAX_SHELF_ROWS: usize = 12;
 
-/// The map of the incident. `None` if it has no application, so that the card of an add-on or a node shows it.
+/// The map of the incident, or else of the namespaces that call each other. `None` if the incident has no application, so that the card
+/// of an add-on or a node shows it.
 pub(super) fn map(report: &Ranked<'_>, inventory: &Inventory, owners: &[Option<&Product>], focus: &Focus<'_>) -> Option<Map> {
     if !focus.is_plain() {
         return None;
     }
     if let Some(Level::Product(id)) = opening::failing_product(inventory) {
-        return Map::of_product(inventory.clone(), focus, &id).map(|map| map.inside(middle()));
+        return Map::of_product(report, inventory.clone(), focus, &id).map(|map| map.inside(middle()));
     }
     let items = || inventory.items.iter().zip(owners);
     let applications = items().filter(|(item, owner)| owner.is_none() && item.card.rank.is_some()).map(|(item, _)| item);
     let name = match applications.min_by_key(|item| (item.namespace.is_empty(), item.card.rank)) {
         Some(item) => item.namespace.as_str(),
-        None if focus.incident.is_none() => opening::repaired_namespace(report, inventory)?,
+        None if focus.incident.is_none() => match opening::repaired_namespace(report, inventory) {
+            Some(name) => name,
+            None => return connected(inventory, owners, focus),
+        },
         None => return None,
     };
     let own: Vec<usize> =
         (0..).zip(items()).filter(|(_, (item, owner))| item.namespace == name && owner.is_none()).map(|(at, _)| at).collect();
     let has_add_ons = items().any(|(item, owner)| item.namespace == name && owner.is_some() && item.card.count.all > 0);
-    Some(Map::in_cluster(inventory.clone(), focus, tile::title(name, has_add_ons), name, &own).inside(middle()))
+    Some(Map::in_cluster(report, inventory.clone(), focus, tile::title(name, has_add_ons), name, &own).inside(middle()))
+}
+
+/// The largest group of namespaces whose applications call each other, if one map has room for them.
+fn connected(inventory: &Inventory, owners: &[Option<&Product>], focus: &Focus<'_>) -> Option<Map> {
+    let application =
+        |at: usize| inventory.items.get(at).filter(|item| owners.get(at).is_some_and(Option::is_none) && item.layer == Layer::Application);
+    let namespace_of = |at: usize| application(at).filter(|item| item.card.presence == Drawn::Seen).map(|item| item.namespace.as_str());
+    let mut groups: Vec<BTreeSet<&str>> = Vec::new();
+    for arrow in inventory.arrows.iter().filter(|arrow| arrow.is_call) {
+        let Some((from, to)) = namespace_of(arrow.from).zip(namespace_of(arrow.to)) else { continue };
+        if from != to && !from.is_empty() && !to.is_empty() {
+            let joined = groups.extract_if(.., |group| group.contains(from) || group.contains(to)).flatten().chain([from, to]).collect();
+            groups.push(joined);
+        }
+    }
+    let names = groups.into_iter().max_by_key(BTreeSet::len)?;
+    let is_own = |at: &usize| application(*at).is_some_and(|item| names.contains(item.namespace.as_str()));
+    let own: Vec<usize> = (0..inventory.items.len()).filter(is_own).collect();
+    (own.len() <= MAX_CONNECTED).then(|| Map::across_namespaces(inventory.clone(), focus, &names, &own).inside(middle()))
 }
 
 /// The other namespaces as a band.

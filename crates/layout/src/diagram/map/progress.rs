@@ -1,0 +1,145 @@
+//! The band "How far each one got": a track for the workloads whose pods stopped at the same stage of their start.
+
+use porthole_base::i18n::{Phrase, Text};
+use porthole_base::{phrase, text};
+use porthole_diagnose::views::moments::{adds_fact, of_open};
+use porthole_explain::incident::State;
+use porthole_explain::incident::stage::{Stage, failed_stage};
+use porthole_explain::incident::start::{sources, states};
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::query::pods::{list_names, pod_status};
+
+use crate::canvas::Canvas;
+use crate::diagram::chips::{HEADING, PAD, SMALL, group, pod_part, words};
+use crate::diagram::fit::{Band, Wants};
+use crate::diagram::focus::Focus;
+use crate::diagram::map::inventory::Item;
+use crate::geometry::Rect;
+use crate::health::{Ranked, pod_health};
+use crate::measure::ems;
+use crate::scene::{Caption, Content, Health, Part, Passed, Texts};
+
+const MAX_TRACKS: usize = 6;
+/// With more cards, a map has no height to spare.
+const MAX_WORKLOADS: usize = 40;
+const MIN_WIDTH: f32 = 900.0;
+const TRACK: f32 = 23.0;
+/// The room for the names before the first stage, and for a STATUS after the last.
+const NAMES: f32 = 215.0;
+const STATUS: f32 = 100.0;
+
+struct Track {
+    names: Vec<String>,
+    pod: ObjectRef,
+    status: Phrase,
+    health: Health,
+    /// The stages that it has reached.
+    states: Vec<(Stage, State)>,
+}
+
+#[derive(Default)]
+pub(super) struct Progress {
+    tracks: Vec<Track>,
+    stages: Vec<(Stage, Text)>,
+}
+
+impl Progress {
+    /// Empty unless the pods differ in how far they got. The strip of an incident's moments says more, so it takes its place.
+    pub(super) fn new<'a>(report: &Ranked<'_>, focus: &Focus<'_>, items: impl Iterator<Item = &'a Item>) -> Self {
+        let mut progress = Self::default();
+        if focus.incident.is_none_or(|incident| adds_fact(&of_open(&report.cluster, &report.diagnosis, incident))) {
+            return progress;
+        }
+        let items: Vec<&Item> = items.filter(|item| !item.is_outside).take(MAX_WORKLOADS + 1).collect();
+        for item in items.iter().filter(|_| items.len() <= MAX_WORKLOADS) {
+            progress.add(report, item);
+        }
+        let fails = |track: &Track| track.states.iter().any(|(_, state)| *state == State::Failed);
+        if !(2..=MAX_TRACKS).contains(&progress.tracks.len()) || !progress.tracks.iter().any(fails) {
+            return Self::default();
+        }
+        progress.tracks.sort_by_cached_key(|track| (track.states.last().map(|(stage, _)| *stage), !fails(track)));
+        progress.stages.sort_unstable_by_key(|(stage, _)| *stage);
+        progress.stages.dedup_by_key(|(stage, _)| *stage);
+        progress
+    }
+
+    /// Adds the workload by its least healthy pod.
+    fn add(&mut self, report: &Ranked<'_>, item: &Item) {
+        let pods = item.card.objects.iter().filter_map(|id| report.cluster.pods.get(id)).filter(|pod| !report.has_finished(pod));
+        let Some((pod, name)) = pods.max_by_key(|pod| pod_health(report, pod)).zip(item.name()) else { return };
+        let (stated, statements) = if pod.merely_runs() { (Some(pod), Vec::new()) } else { sources(&report.cluster, &pod.id) };
+        let diagnosed = report.findings_about(&pod.id).find_map(|finding| failed_stage(finding, &pod.id));
+        let all = states(stated, &statements, diagnosed);
+        // A green track would contradict its card.
+        let hides_fault = pod.is_ready() == Some(true) && item.card.is_faulty();
+        if hides_fault || all.iter().all(|stage| stage.state == State::NotShown) {
+            return;
+        }
+        self.stages.extend(all.iter().map(|stage| (stage.stage, stage.name)));
+        let mut states: Vec<(Stage, State)> =
+            all.iter().map(|stage| (stage.stage, stage.state)).filter(|(_, state)| *state != State::Waits).collect();
+        let is_ready = pod.is_ready() == Some(true);
+        if is_ready {
+            states.retain(|(stage, _)| *stage != Stage::Init);
+            for (_, state) in &mut states {
+                *state = State::Done;
+            }
+        }
+        let status = match pod_status(pod) {
+            _ if is_ready => Phrase::default(),
+            "Running" => phrase!("not ready", "未就绪"),
+            status => Phrase::untranslated(status),
+        };
+        let health = if is_ready { Health::Ok } else { item.card.health.max(Health::Look) };
+        match self.tracks.iter_mut().find(|track| (&track.states, &track.status, track.health) == (&states, &status, health)) {
+            Some(track) => track.names.push(name.to_owned()),
+            None => self.tracks.push(Track { names: vec![name.to_owned()], pod: pod.id.clone(), status, health, states }),
+        }
+    }
+}
+
+impl Band for Progress {
+    fn draw(&self, level: usize, width: f32) -> Canvas {
+        let mut canvas = Canvas::default();
+        if level == 0 || self.tracks.is_empty() || width < MIN_WIDTH {
+            return canvas;
+        }
+        let title = Part::band(group("progress", ""), words(phrase!("How far each one got", "各自启动到了哪一步")));
+        let h = HEADING + self.tracks.len() as f32 * TRACK + PAD - 2.0;
+        let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h }, Part { focusable: false, ..title });
+        let pitch = ((width - 2.0 * PAD - NAMES - STATUS) / (self.stages.len() - 1) as f32).floor();
+        let x_of = |stage: Stage| NAMES + self.stages.partition_point(|(own, _)| *own < stage) as f32 * pitch;
+        for (stage, name) in &self.stages {
+            let name = if *stage == Stage::Init { text!("Init", "初始化") } else { *name };
+            let label = Part::new(group("stage", name.en()), Content::Label(words(name.phrase())));
+            canvas.add(Some(band), Rect { x: PAD + x_of(*stage) - pitch / 2.0, y: 8.0, w: pitch, h: 16.0 }, label);
+        }
+        for (at, track) in self.tracks.iter().enumerate() {
+            let passed = |(stage, state): &(Stage, State)| {
+                let health = match state {
+                    State::Done => Health::Ok,
+                    State::Failed | State::Look => track.health,
+                    State::Waits | State::NotShown => Health::Unknown,
+                };
+                Passed { x: x_of(*stage), health }
+            };
+            let (listed, n) = (list_names(track.names.iter().map(String::as_str)), track.names.len());
+            let is_cut = n > 1 && ems(&listed) * SMALL > NAMES - 2.0 * PAD;
+            let names = if is_cut { words(phrase!("{n} workloads", "{n} 个工作负载", n = n)) } else { Caption::Verbatim(listed) };
+            let texts = Texts::with_details(names, (!track.status.en.is_empty()).then(|| words(track.status.clone())));
+            let part = Part::new(pod_part(&track.pod, "start"), Content::Track(texts, track.states.iter().map(passed).collect()));
+            let rect = Rect { x: PAD, y: HEADING + at as f32 * TRACK, w: width - 2.0 * PAD, h: TRACK };
+            canvas.add(Some(band), rect, Part { health: track.health, ..part });
+        }
+        canvas
+    }
+
+    fn is_cramped(&self, width: f32) -> bool {
+        !self.tracks.is_empty() && width < MIN_WIDTH
+    }
+
+    fn wants(&self) -> Wants {
+        Wants { max_level: usize::from(!self.tracks.is_empty()), ..Wants::default() }
+    }
+}
