@@ -16,7 +16,8 @@ const BLOCKS = {
   headline: '.verdict-card',
   reason: '.verdict-body > .verdict-facts',
   proof: '.verdict-proof',
-  steps: '.chain.is-short',
+  breaks: '.verdict-card > .chain',
+  steps: '.verdict-effects',
   story: '.past',
   fix: '.is-fix',
   command: '.verdict-body > .verdict-next:not(.is-fix)',
@@ -30,7 +31,7 @@ const cases = [
   {
     name: 'a cause with its effects',
     text: fault,
-    blocks: 'receipt headline reason proof fix command steps folds',
+    blocks: 'receipt headline breaks reason proof fix command steps folds',
     folds: EXPLAINED,
     receipt: [/^Read \d+ outputs with \d+ pods on \d+ nodes?\.$/, /^已读取 \d+ 段输出，包含 \d+ 个节点上的 \d+ 个 Pod。$/],
   },

@@ -1,4 +1,4 @@
-//! The short answer below the headline, always in this order: the reason, the proof, what to do, the next command, and the effects.
+//! The short answer below the headline, always in this order: the reason, the proof, what to do, and the next command.
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
@@ -11,7 +11,6 @@ use yew::prelude::*;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::next_step::next_step;
-use crate::ui::incidents::short_steps::short_steps;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::logs::view::open_log;
 use crate::ui::share::assistant::hand_over;
@@ -25,7 +24,7 @@ const CHECK_FIRST: Text = text!(
     "请先运行“下一步执行”中的命令，其输出可能表明无需这项修改。"
 );
 
-pub(super) fn incident_answer(app: &App, index: usize, incident: &Incident) -> Html {
+pub(super) fn incident_answer(app: &App, incident: &Incident) -> Html {
     let Some(root) = app.state.analysis.as_ref().and_then(|analysis| analysis.finding(incident.root)) else { return Html::default() };
     let (answer, next) = (&incident.answer, app.state.next_step());
     let (reason, fix) = (app.p(&answer.reason), next.fix_of(incident));
@@ -41,7 +40,6 @@ pub(super) fn incident_answer(app: &App, index: usize, incident: &Incident) -> H
             }
             { next_step(app, &next, &answer.check.answered, false) }
             if answer.lacks_cause { { hand_over(app) } }
-            { short_steps(app, index, incident) }
         </>
     }
 }

@@ -6,6 +6,7 @@ use porthole_base::text;
 use porthole_diagnose::result::finding::Confidence;
 use porthole_diagnose::result::incident::Incident;
 use porthole_export::words::confidence;
+use porthole_export::wrap::columns;
 use porthole_model::identity::Basis;
 use yew::prelude::*;
 
@@ -18,62 +19,108 @@ use crate::ui::widgets::prose::prose;
 
 const BREAKS: Text = text!("What it breaks", "影响了什么");
 const MAY_BREAK: Text = text!("What it may break", "可能影响了什么");
+const ALSO_BREAKS: Text = text!("Other effects", "其他影响");
+/// The columns of a sentence that fit into two lines.
+const TWO_LINES: usize = 76;
 
-/// The effects and the impact, and then what is at risk.
-pub(super) fn short_steps(app: &App, index: usize, incident: &Incident) -> Html {
-    let Some(analysis) = &app.state.analysis else { return Html::default() };
+struct Effect {
+    /// Its first number, by which it is sorted.
+    number: Option<usize>,
+    line: Html,
+    columns: usize,
+    is_impact: bool,
+    is_certain: bool,
+}
+
+/// The effect that follows the headline: the impact if it is short and has a number, or else the first effect that is.
+fn first(effects: &[Effect]) -> Option<usize> {
+    let short = (0..).zip(effects).filter(|(_, effect)| effect.columns <= TWO_LINES);
+    short.min_by_key(|(_, effect)| (effect.number.is_none(), !effect.is_impact)).map(|(at, _)| at)
+}
+
+fn title(effects: &[Effect]) -> Text {
+    if effects.iter().any(|effect| effect.is_certain) { BREAKS } else { MAY_BREAK }
+}
+
+/// What breaks, for the card of the headline, and the block with the other effects and with what is at risk.
+pub(super) fn short_steps(app: &App, index: usize, incident: &Incident) -> (Html, Html) {
+    let mut effects = effects(app, index, incident);
+    let first = first(&effects).map(|at| effects.remove(at));
+    let heading = if first.is_some() { ALSO_BREAKS } else { title(&effects) };
+    let mut rows = impact_rows(incident, Rows::First);
+    rows.retain(|row| !row.is_hit());
+    let above = first.map_or_default(|first| {
+        html! { <ol class="chain is-short" aria-label={app.t(title(std::slice::from_ref(&first)))}>{ first.line.clone() }</ol> }
+    });
+    let below = html! {
+        <>
+            if !effects.is_empty() {
+                <div class="verdict-effects">
+                    <h4>{ app.t(heading) }</h4>
+                    <ol class="chain is-short">{ for effects.into_iter().map(|effect| effect.line) }</ol>
+                </div>
+            }
+            { impact_list(app, &rows, &[], Rows::First) }
+        </>
+    };
+    (above, below)
+}
+
+/// The effects and the impact, in the order of their numbers.
+fn effects(app: &App, index: usize, incident: &Incident) -> Vec<Effect> {
+    let Some(analysis) = &app.state.analysis else { return Vec::new() };
     let answer = &incident.answer;
     let numbers = app.state.step_numbers(index);
     let number_of = |step: usize| numbers.get(step).copied().flatten();
-    let (mut steps, mut of_impact, mut is_certain) = (Vec::new(), Vec::new(), false);
+    let (mut steps, mut of_impact) = (Vec::new(), Vec::new());
     for (at, group) in (1..).zip(&answer.effects) {
         // An effect may count the same requests as the impact. One line then has both numbers.
         let Some(finding) = group.finding.and_then(|at| analysis.finding(at)) else {
             of_impact.extend(number_of(at));
             continue;
         };
-        is_certain |= group.basis != Basis::Usual;
+        let title = app.p(&finding.title);
         let tag = if group.basis == Basis::Usual { confidence(Confidence::Possible) } else { INFERRED };
         let line = html! {
             <>
-                { prose(first_clause(&app.p(&finding.title))) }
+                { prose(first_clause(&title)) }
                 if group.basis != Basis::Proved { { " " }<span class="tag">{ app.t(tag) }</span> }
                 if group.count > 1 { { " " }<span class="soft">{ app.p(&incidents::more_notes(group.count - 1)) }</span> }
             </>
         };
-        steps.push(step("", number_of(at).as_slice(), line));
+        let tags = if group.basis == Basis::Proved { 0 } else { columns(app.t(tag)) + 3 };
+        let more = if group.count > 1 { columns(&app.p(&incidents::more_notes(group.count - 1))) } else { 0 };
+        steps.push(Effect {
+            number: number_of(at),
+            line: step("", number_of(at).as_slice(), line),
+            columns: columns(first_clause(&title)) + tags + more,
+            is_impact: false,
+            is_certain: group.basis != Basis::Usual,
+        });
     }
     of_impact.extend(number_of(answer.effects.len() + 1));
     // Without a sentence of its own, the impact only names the workloads of the effects.
     if let Some(impact) = answer.short_impact.as_ref().filter(|_| !incident.hit.is_empty() || steps.is_empty()) {
-        is_certain |= steps.is_empty();
-        steps.push(step("verdict-impact", &of_impact, prose(first_clause(&app.p(impact)))));
+        let sentence = app.p(impact);
+        steps.push(Effect {
+            number: of_impact.first().copied(),
+            line: step("verdict-impact", &of_impact, prose(first_clause(&sentence))),
+            columns: columns(first_clause(&sentence)),
+            is_impact: true,
+            is_certain: steps.is_empty() || steps.iter().any(|step| step.is_certain),
+        });
     }
-    steps.order_by_key(|(first, _)| first.unwrap_or(usize::MAX));
-    let mut rows = impact_rows(incident, Rows::First);
-    rows.retain(|row| !row.is_hit());
-    html! {
-        <>
-            if !steps.is_empty() {
-                <div class="verdict-effects">
-                    <h4>{ app.t(if is_certain { BREAKS } else { MAY_BREAK }) }</h4>
-                    <ol class="chain is-short">{ for steps.into_iter().map(|(_, line)| line) }</ol>
-                </div>
-            }
-            { impact_list(app, &rows, &[], Rows::First) }
-        </>
-    }
+    steps.order_by_key(|step| step.number.unwrap_or(usize::MAX));
+    steps
 }
 
-/// The line with its first number, by which it is sorted.
-fn step(class: &'static str, numbers: &[usize], line: Html) -> (Option<usize>, Html) {
-    let item = html! {
+fn step(class: &'static str, numbers: &[usize], line: Html) -> Html {
+    html! {
         <li class={classes!("chain-link", "chain-effect", class)}>
             <span class="chain-numbers">{ for numbers.iter().map(|number| html! { <span class="chain-number">{ number }</span> }) }</span>
             <p>{ line }</p>
         </li>
-    };
-    (numbers.first().copied(), item)
+    }
 }
 
 /// A long sentence without the details after its colon.

@@ -20,6 +20,7 @@ use crate::ui::incidents::headline_strings;
 use crate::ui::incidents::next_step::next_step;
 use crate::ui::incidents::notes::unexplained;
 use crate::ui::incidents::past::{open_check, story};
+use crate::ui::incidents::short_steps::short_steps;
 use crate::ui::share::assistant::hand_over;
 use crate::ui::share::export::copies_summary;
 use crate::ui::shell::strings as page;
@@ -53,6 +54,7 @@ pub(crate) fn verdict(app: &App) -> Html {
     let ready = if is_all_clear && !is_excerpt(&summary.sources) { summary.search.pod_count.ready } else { 0 };
     let title = app.p(&headline.title);
     let (lead, rest) = split_title(&title);
+    let (breaks, other_effects) = shown.map_or_default(|(index, incident)| short_steps(app, index, incident));
     let long = (columns(lead) > LONG_HEADLINE).then_some("is-long");
     html! {
         <div class={classes!("verdict-answer", tone)} id={ANSWER} tabindex="-1">
@@ -64,6 +66,7 @@ pub(crate) fn verdict(app: &App) -> Html {
                     </h3>
                 </div>
                 if let Some((index, incident)) = shown { { meta(app, index, incident) } }
+                { breaks }
                 if let Some(why) = why {
                     <p class="verdict-why">
                         if ready > 0 { { app.p(&phrase!("{n} ‹pod is|pods are› ready. {why}", "{n} 个 Pod 已就绪。{why}", n = ready, why = why.phrase())) } }
@@ -73,9 +76,10 @@ pub(crate) fn verdict(app: &App) -> Html {
                 if let Some((_, answer)) = past { { open_check(app, answer) } }
             </div>
             <div class="verdict-body">
-                if let Some((index, incident)) = shown {
+                if let Some((_, incident)) = shown {
                     { cause_card(app) }
-                    { incident_answer(app, index, incident) }
+                    { incident_answer(app, incident) }
+                    { other_effects }
                 } else {
                     { without_incident(app, &summary.diagnosis, &headline) }
                 }
