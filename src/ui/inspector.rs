@@ -2,6 +2,7 @@
 
 mod connections;
 pub(crate) mod facts;
+pub(crate) mod line;
 pub(crate) mod purpose;
 pub(crate) mod reach;
 pub(crate) mod records;

@@ -32,6 +32,7 @@ use crate::ui::diagram::pointer::Pointers;
 use crate::ui::diagram::raster::part_at;
 use crate::ui::diagram::toolbar::{Move, toolbar};
 use crate::ui::diagram::viewport::{pixel, px, window_of};
+use crate::ui::inspector::line::selection_of;
 use crate::ui::widgets::focus::is_focus_lost;
 use crate::ui::widgets::resize::ResizeListener;
 use crate::ui::widgets::scroll::page_scrolls;
@@ -230,10 +231,10 @@ pub(crate) fn View(props: &ViewProps) -> Html {
             }
             let point = canvas.cast::<Element>().zip(*latest.borrow()).map(|(canvas, now)| now.to_scene(pixel(&canvas, &event)));
             let is_free = index.and_then(|at| scene.parts.get(at)).is_none_or(|it| it.is_ground());
-            let arrow = point.filter(|_| is_free).and_then(|point| scene.edges.get(line_at(&scene, point, 6.0)?)?.proof());
-            if let Some(proof) = arrow {
+            let arrow = point.filter(|_| is_free).and_then(|point| scene.edges.get(line_at(&scene, point, 6.0)?));
+            if let Some(arrow) = arrow {
                 clicked.take();
-                return on_select.emit(Some(proof.clone()));
+                return on_select.emit(Some(selection_of(arrow)));
             }
             let under = point.filter(|_| large || index.is_some()).and_then(|point| part_at(&scene, point));
             let part = index.or(under.map(|(part, _)| part));
@@ -343,7 +344,7 @@ pub(crate) fn View(props: &ViewProps) -> Html {
         let (camera, style) = (gliding.map(|it| it.0).or(camera), gliding.map(|(drawn, wanted)| transform(drawn, wanted)));
         let class = classes!("dg-canvas", "dg-words", gliding.map(|_| GLIDING));
         let line = hovered.and_then(|(it, _)| if let PointerTarget::Line(it) = it { Some(it) } else { None });
-        let line = line.or_else(|| scene.edges.iter().position(|it| it.proof().is_some_and(|proof| Some(proof) == selected.as_ref())));
+        let line = line.or_else(|| selected.as_ref().and_then(|id| scene.edges.iter().position(|edge| selection_of(edge) == *id)));
         let view_box = camera.map_or_else(|| format!("0 0 {} {}", tenths(size.w), tenths(size.h)), Camera::view_box);
         html! {
             <svg key="shapes" ref={canvas} {class} {style} viewBox={view_box} data-size={format!("{} {}", tenths(size.w), tenths(size.h))} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}

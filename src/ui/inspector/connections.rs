@@ -8,11 +8,12 @@ use porthole_model::part::PartId;
 use yew::prelude::*;
 
 use crate::ui::context::App;
+use crate::ui::inspector::line::selection_of;
 use crate::ui::inspector::strings as details;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 
-/// Those of a component first, then the edges of the diagram. The arrows of the map lead to their proof.
+/// Those of a component first, then the edges of the diagram. Each edge leads to its explanation.
 pub(super) fn connections(app: &App, part: &PartId) -> Html {
     let Some(scene) = app.state.scene() else { return Html::default() };
     let known = scene.parts.iter().find(|it| it.id == *part).map_or_default(|it| connections::connections(&scene, it));
@@ -30,12 +31,8 @@ pub(super) fn connections(app: &App, part: &PartId) -> Html {
     };
     let of_edge = |edge: &Edge| {
         let words = line(&scene, edge, app.lang())?;
-        Some(match edge.proof() {
-            Some(proof) => {
-                html! { <li><button type="button" class="link-button" onclick={app.on(Msg::Select(Some(proof.clone())))}>{ words }</button></li> }
-            }
-            None => html! { <li>{ words }</li> },
-        })
+        let onclick = app.on(Msg::Select(Some(selection_of(edge))));
+        Some(html! { <li><button type="button" class="link-button" {onclick}>{ words }</button></li> })
     };
     let edges = scene.edges.iter().filter(|it| it.from == *part || it.to == *part).filter_map(of_edge);
     let items: Vec<Html> = known.iter().map(of_component).chain(edges).collect();

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::ui::context::App;
 use crate::ui::ids::INSPECTOR;
 use crate::ui::inspector::facts::status;
+use crate::ui::inspector::line::selected_line;
 use crate::ui::inspector::purpose::about;
 use crate::ui::inspector::records::{decisive_line, events, excerpts, logs};
 use crate::ui::inspector::strings as details;
@@ -33,6 +34,11 @@ pub(crate) fn details(app: &App) -> Html {
     if app.state.reference.is_some() && app.state.class.is_none() {
         return html! {
             <aside class="column details is-open" aria-label={app.t(REFERENCE)}>{ bar(app, Msg::Refer(None), None) }{ reference(app) }</aside>
+        };
+    }
+    if let Some(line) = selected_line(app) {
+        return html! {
+            <aside id={INSPECTOR} tabindex="-1" class="column details is-open" aria-label={app.t(details::COLUMN)}>{ bar(app, Msg::Select(None), None) }{ line }</aside>
         };
     }
     let is_pending = app.state.run != Run::Idle && app.state.wanted().part.is_some();

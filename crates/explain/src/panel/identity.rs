@@ -11,12 +11,14 @@ use porthole_model::identity::groups::owned_pods;
 use porthole_model::identity::{Basis, identify};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_model::pod::Pod;
 use porthole_model::query::pods::list_names;
 use porthole_model::recognise::images_of;
 use porthole_model::records::{custom_kinds, record};
 use porthole_model::spec::Spec;
 
 use crate::panel::draft::Draft;
+use crate::words::ago;
 
 pub(super) fn add(draft: &mut Draft<'_>, part: &PartId) {
     let cluster = draft.cluster();
@@ -52,7 +54,7 @@ fn of_workload(cluster: &Cluster, id: &ObjectRef) -> Option<Phrase> {
     let (owner, basis) = identify(cluster, id);
     match owner.kind {
         _ if id.kind != Kind::Pod && !pods.is_empty() => {
-            sentences.push(phrase!("The text shows {n} of its pods.", "文本中有它的 {n} 个 Pod。", n = pods.len()));
+            sentences.push(of_pods(&pods));
         }
         Kind::Pod => {}
         _ if id.kind != Kind::Pod => {}
@@ -83,12 +85,32 @@ fn of_workload(cluster: &Cluster, id: &ObjectRef) -> Option<Phrase> {
     })
 }
 
+/// How many pods the text shows, the age of the oldest, and their restarts.
+fn of_pods(pods: &[&Pod]) -> Phrase {
+    let n = pods.len();
+    let restarts: u64 = pods.iter().filter_map(|pod| Some(pod.restarts.as_ref()?.value.count)).fold(0, u64::saturating_add);
+    let oldest = pods.iter().filter_map(|pod| Some(pod.age_secs.as_ref()?.value)).max();
+    match oldest.map(ago) {
+        None => phrase!("The text shows {n} of its pods.", "文本中有它的 {n} 个 Pod。", n = n),
+        Some(ago) if restarts == 0 => {
+            phrase!("It has {n} ‹pod|pods›, the first created {ago}.", "它有 {n} 个 Pod，最早的创建于 {ago}。", n = n, ago = ago)
+        }
+        Some(ago) => phrase!(
+            "It has {n} ‹pod|pods›, the first created {ago}. Restarts: {restarts}.",
+            "它有 {n} 个 Pod，最早的创建于 {ago}。重启 {restarts} 次。",
+            n = n,
+            ago = ago,
+            restarts = restarts
+        ),
+    }
+}
+
 fn with_calls(cluster: &Cluster, workload: &Spec, mut text: Phrase) -> Phrase {
     let graph = &cluster.graph;
     let incoming = graph.services_of(&workload.id).flat_map(|service| graph.references_to(service));
     let callers: BTreeSet<&str> = incoming
-        .filter(|reference| reference.relation.is_call() || reference.relation == Relation::Routes)
-        .map(|reference| reference.from.workload().1)
+        .filter(|reference| reference.from != workload.id && (reference.relation.is_call() || reference.relation == Relation::Routes))
+        .map(|reference| graph.hosts(reference).into_iter().next().unwrap_or(reference.from.workload().1))
         .collect();
     if !callers.is_empty() {
         text = phrase!(
@@ -101,7 +123,8 @@ fn with_calls(cluster: &Cluster, workload: &Spec, mut text: Phrase) -> Phrase {
     let callees: BTreeSet<&str> = graph
         .references_from(&workload.id)
         .iter()
-        .filter(|reference| reference.relation.is_call())
+        // A workload is often configured with its own address.
+        .filter(|reference| reference.relation.is_call() && graph.services_of(&workload.id).all(|own| *own != reference.wanted))
         .map(|reference| reference.wanted.name.as_str())
         .collect();
     if !callees.is_empty() {
