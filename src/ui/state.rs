@@ -107,6 +107,8 @@ pub struct AppState {
     pub revealed: Option<ObjectRef>,
     /// Whether the diagram folds everything without a fault.
     pub shows_only_faults: bool,
+    /// The incident that the user has set aside, to see the architecture alone.
+    pub set_aside: Option<usize>,
     /// The camera position, if the user has moved it.
     pub look: Option<Look>,
     /// The width and height available to the architecture, in CSS pixels, once measured.
@@ -328,6 +330,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Overlay(overlay) => next.overlay = overlay,
         Msg::Dropping(dropping) => next.dropping = dropping,
         Msg::Printing(printing) => next.printing = printing,
+        Msg::SetAside => next.set_incident_aside(),
         Msg::Escape => next.escape(),
         Msg::Routed(route) => next.follow(route),
     }
@@ -336,10 +339,8 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         next.reference = None;
         next.offered_link = None;
         next.journey = None;
-        (next.revealed, next.shows_only_faults) = (None, false);
-        {
-            next.has_pasted_command = false;
-        }
+        (next.revealed, next.shows_only_faults, next.set_aside) = (None, false, None);
+        next.has_pasted_command = false;
     }
     next.settle_pause();
     if may_bring_steps || next.plan != state.plan || next.inputs != state.inputs {

@@ -2,7 +2,7 @@
 
 use porthole_base::i18n::Phrase;
 use porthole_base::text;
-use porthole_diagnose::views::moments::{KeyMoment, Stage};
+use porthole_diagnose::views::moments::{KeyMoment, Stage, adds_fact};
 use porthole_layout::timeline::strip::times;
 use yew::prelude::*;
 
@@ -13,10 +13,7 @@ use crate::ui::state::view::View;
 
 /// The style sheet hides it in a small window.
 pub(super) fn strip(app: &App) -> Html {
-    // The verdict already says that it fails, and for how long.
-    let adds_fact =
-        |moments: &&[KeyMoment]| moments.len() > 2 || moments.iter().any(|moment| matches!(moment.stage, Stage::Change | Stage::Confirmed));
-    let Some(moments) = shown_moments(&app.state).filter(adds_fact) else { return Html::default() };
+    let Some(moments) = shown_moments(&app.state).filter(|moments| adds_fact(moments)) else { return Html::default() };
     let entry = |(moment, time): (&KeyMoment, Phrase)| {
         let class = match moment.stage {
             Stage::Change => "is-change",
@@ -42,7 +39,7 @@ pub(super) fn strip(app: &App) -> Html {
 /// The drawer and the log need the room.
 fn shown_moments(state: &AppState) -> Option<&[KeyMoment]> {
     let summary = &state.analysis.as_ref().filter(|_| state.drawer.is_none() && state.log.is_none())?.summary;
-    state.drawn_incident()?;
+    state.drawn_incident().filter(|_| !state.is_set_aside())?;
     match state.shown_incident() {
         Some((at, _)) => summary.moments.get(at).map(Vec::as_slice),
         None => summary.diagnosis.leading_past_incident().map(|(_, past)| past.recovery.moments.as_slice()),

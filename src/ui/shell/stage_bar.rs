@@ -49,11 +49,13 @@ pub(crate) fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> 
                 View::Lesson => Html::default(),
                 _ => breadcrumb(app),
             } }
+            if app.state.is_set_aside() { { aside_switch(app, "button stage-switch") } }
             { faults_switch(app) }
             // The table and the reference have a field of their own.
             if shown != View::Table && app.state.reference.is_none() && !is_homework { { search(app) } }
             <Menu id="views" glyph={Glyph::Grid} label={menu_label(app)}>
                 { for views.map(|(view, name, key)| view_item(app, view, name, key, view == shown)) }
+                if !app.state.is_set_aside() { { aside_switch(app, "menu-item") } }
                 if shown != View::Table { { namespace_filter(app) } }
                 <button type="button" id="full-screen" class="menu-item" onclick={switch}>{ icon(glyph) }{ app.t(label) }</button>
             </Menu>
@@ -69,6 +71,25 @@ pub(super) fn show_view(app: &App, view: View) -> Callback<MouseEvent> {
     })
 }
 
+/// It is in the menu, and in the bar while it is on. The generic diagram has nothing but the incident.
+fn aside_switch(app: &App, class: &'static str) -> Html {
+    let state = &app.state;
+    let is_drawn = state.picture() == Some(Picture::Architecture) && state.drawn_incident().is_some();
+    if !is_drawn || !state.is_set_aside() && (state.level().is_none() || !state.offers_only_faults()) {
+        return Html::default();
+    }
+    // The button moves, so the stage takes the focus.
+    let onclick = app.on_with(|_: MouseEvent| {
+        focus("main");
+        Msg::SetAside
+    });
+    html! {
+        <button type="button" id="set-aside" {class} aria-pressed={state.is_set_aside().to_string()} {onclick}>
+            { app.t(text!("Architecture only", "只看架构")) }
+        </button>
+    }
+}
+
 /// A workload has nothing to fold, and neither has the generic diagram.
 fn faults_switch(app: &App) -> Html {
     let state = &app.state;
@@ -77,7 +98,7 @@ fn faults_switch(app: &App) -> Html {
         return Html::default();
     }
     html! {
-        <button type="button" id="faults-only" class="button faults-only" aria-pressed={state.shows_only_faults.to_string()} onclick={app.on(Msg::Toggle(faults_only()))}>
+        <button type="button" id="faults-only" class="button stage-switch" aria-pressed={state.shows_only_faults.to_string()} onclick={app.on(Msg::Toggle(faults_only()))}>
             { app.t(text!("Faults only", "只看故障")) }
         </button>
     }

@@ -127,7 +127,17 @@ impl AppState {
 
     /// Whether the diagram has faults to show by themselves.
     pub(crate) fn offers_only_faults(&self) -> bool {
-        self.drawn_incident().is_some() && self.analysis.as_ref().is_some_and(|analysis| !analysis.summary.diagnosis.incidents.is_empty())
+        self.drawn_incident().zip(self.analysis.as_ref()).is_some_and(|(at, analysis)| at < analysis.summary.diagnosis.incidents.len())
+    }
+
+    /// Whether the open incident is set aside. Opening another one draws that.
+    pub(crate) fn is_set_aside(&self) -> bool {
+        self.set_aside.is_some() && self.set_aside == self.shown_incident().map(|(at, _)| at)
+    }
+
+    pub(super) fn set_incident_aside(&mut self) {
+        self.set_aside = self.shown_incident().map(|(at, _)| at).filter(|_| !self.is_set_aside());
+        (self.selected, self.look) = (None, None);
     }
 
     /// The incident that the architecture unfolds and numbers. There is none in a lesson, which must not give it away, in
@@ -136,7 +146,8 @@ impl AppState {
         let compares =
             self.analysis.as_ref().is_some_and(|it| it.summary.compared.iter().any(|comparison| !comparison.differences.is_empty()));
         let is_hidden = self.view == View::Lesson || self.whatif.is_some() || compares && !self.tracing;
-        (!is_hidden).then(|| self.shown_incident().map_or(0, |(at, _)| at))
+        let past_last = self.analysis.as_ref().filter(|_| self.is_set_aside()).map(|analysis| analysis.summary.diagnosis.incidents.len());
+        (!is_hidden).then(|| past_last.or(self.shown_incident().map(|(at, _)| at)).unwrap_or(0))
     }
 
     /// The incident that the selected part belongs to, the open one first.

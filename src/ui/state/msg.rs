@@ -166,6 +166,8 @@ pub enum Msg {
     Dropping(bool),
     /// Printing has started or ended.
     Printing(bool),
+    /// Draws the architecture without the open incident, or with it again.
+    SetAside,
     /// Closes the topmost dialog, panel or mode.
     Escape,
     /// The URL changed.
