@@ -49,6 +49,9 @@ test('a dotted arrow and a placeholder explain themselves', async (t) => {
   await page.mouse.click(middle.x, middle.y);
   await inspector.getByText('Their names suggest').waitFor();
   assert.match(await inspector.locator('h2').innerText(), /^ferry-(\w+) → \1$/);
-  await page.locator('.diagram').getByRole('button', { name: /^Settings/ }).click();
+  await page
+    .locator('.diagram')
+    .getByRole('button', { name: /^Settings/ })
+    .click();
   await inspector.getByText('Pods that wait').waitFor();
 });

@@ -1,11 +1,12 @@
 //! The map never lies. Its rules hold on every level, for the gallery, the test corpus, every fixture of a rule and every recording of the
 //! lab, and for every single failure in what-if.
 
+mod real_arrows;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
 use porthole_diagnose::result::finding::{Finding, Severity};
-use porthole_explain::incident::wait::Wait;
 use porthole_explain::whatif::failure::{Failure, What};
 use porthole_explain::whatif::{Fate, course};
 use porthole_export::picture::chain::places;
@@ -13,13 +14,14 @@ use porthole_export::picture::fates::Fates;
 use porthole_export::picture::simulated::simulated;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::face::{Format, Symbol};
-use porthole_layout::scene::{Caption, Content, Drawn, Edge, Fold, FrameRole, Health, Part, Scene};
+use porthole_layout::scene::{Caption, Content, Drawn, Fold, FrameRole, Health, Part, Scene};
 use porthole_layout::steps::Step;
 use porthole_model::calls::references;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_session::report::Report;
 
+use self::real_arrows::false_arrows;
 use super::drawn::invariants::check_diagram;
 use crate::support::fixture::fixture;
 use crate::support::{corpus, read, session};
@@ -61,77 +63,6 @@ fn has_symbol(part: &Part, symbol: Symbol) -> bool {
 
 fn findings(report: &Report, incident: usize) -> Vec<&Finding> {
     report.diagnosis.incidents.get(incident).into_iter().flat_map(|it| it.findings()).map(|at| &report.diagnosis.findings[at]).collect()
-}
-
-/// An arrow is a reference, a call, or one of the connections that every cluster has.
-fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
-    let (from, to) = (part(scene, &edge.from), part(scene, &edge.to));
-    let refers = |from: &Part, to: &Part| {
-        references(&report.cluster)
-            .iter()
-            .any(|(holder, ends)| from.objects.contains(holder) && ends.iter().any(|it| to.objects.contains(it)))
-    };
-    let has_kind = |part: &Part, kind: &str| part.objects.iter().any(|it| it.kind.name().contains(kind));
-    let is_named_together = || {
-        let names = |finding: &Finding, part: &Part| finding.objects().any(|id| part.objects.contains(id));
-        report.diagnosis.findings.iter().any(|it| names(it, from) && names(it, to))
-    };
-    let is_reported_call = || {
-        let mut calls = report.diagnosis.findings.iter().filter_map(|it| it.call().map(|call| [&call.from, &call.to]));
-        calls.any(|[caller, target]| from.objects.contains(caller) && to.objects.contains(target))
-    };
-    match (&from.id, &to.id) {
-        _ if edge.health >= Health::Look && is_reported_call() => true,
-        (_, PartId::Component { product, .. })
-            if let Some(wait) = Wait::ALL.into_iter().find(|wait| wait.product() == product)
-                && is_card(to)
-                && to.objects.is_empty() =>
-        {
-            let inside = scene.parts.iter().filter(|part| from.rect.contains(part.rect));
-            let mut pods = inside.flat_map(|part| &part.objects).filter_map(|id| report.cluster.pods.get(id));
-            wait == Wait::Registry || pods.any(|pod| pod.is_ready() != Some(true))
-        }
-        _ if !is_card(from) && !is_card(to) => true,
-        // A Service leads to its namesake, or to the pods of its endpoints.
-        _ if edge.purpose == Some(Caption::JoinedByName) => {
-            has_kind(from, "Service") && (edge.health == Health::Unknown || is_named_together())
-        }
-        (PartId::Pod(service), _) if service.kind == Kind::Service && edge.proof() == Some(&from.id) => {
-            to.face().is_some_and(|face| face.symbol.is_workload())
-        }
-        (PartId::Group { name, .. }, PartId::Pod(service)) if name.ends_with("/node-port") => {
-            report.cluster.others.get(service).and_then(|service| service.at("spec.type")).is_some_and(|kind| kind.value == "NodePort")
-        }
-        // A workload leads to its own pod on a lost node.
-        (_, PartId::Pod(pod)) if edge.proof() == Some(&to.id) && pod.kind == Kind::Pod => from.title() == to.title(),
-        _ if matches!(&edge.purpose, Some(Caption::Words(words)) if words.en == "typical connection") => edge.health == Health::Unknown,
-        (PartId::Component { product, .. } | PartId::Product(product), _)
-            if product == "kube-apiserver" && edge.health == Health::Broken =>
-        {
-            has_kind(to, "Webhook")
-        }
-        // What holds for every cluster is dotted.
-        (PartId::Product(_), PartId::Product(_) | PartId::Group { .. }) if edge.health == Health::Unknown => true,
-        (PartId::Node(_), PartId::Product(product)) => product == "kube-apiserver",
-        _ if let Some(Caption::Reference { words, .. }) = &edge.purpose
-            && words.en.starts_with("permitted by") =>
-        {
-            edge.health == Health::Unknown
-        }
-        (PartId::Component { product, .. }, _) if product == "load-balancer" => has_kind(to, "Service"),
-        (_, PartId::Component { .. }) => false,
-        (_, PartId::Product(product)) => product.contains("dns"),
-        (_, PartId::Group { by, .. }) if by == "nodes" => true,
-
-        _ if has_kind(from, "Gateway") && !has_kind(to, "GatewayClass") => refers(to, from),
-        _ => {
-            refers(from, to) || [Symbol::Config, Symbol::Secret, Symbol::Volume].iter().any(|it| has_symbol(to, *it)) && is_named_together()
-        }
-    }
-}
-
-fn false_arrows(report: &Report, scene: &Scene) -> Vec<String> {
-    scene.edges.iter().filter(|it| !is_real(report, scene, it)).map(|it| format!("false arrow {:?} → {:?}", it.from, it.to)).collect()
 }
 
 /// Nothing that the verdict calls failing is green, green is observed, and red or amber has a reason.
