@@ -305,10 +305,15 @@ impl Cluster {
     /// The namespaces of all objects.
     pub fn namespaces(&self) -> BTreeSet<&str> {
         // Pods are sorted by namespace, so the first of each is enough.
-        let count = |first: &ObjectRef| self.pods.part(&|id| id.namespace.cmp(&first.namespace)).len();
-        let next = |at: &usize| Some(at + count(self.pods.nth(*at)?.0).max(1));
-        let first_pods = std::iter::successors(Some(0), next).map_while(|at| Some(self.pods.nth(at)?.0));
-        first_pods.chain(self.others.keys()).filter_map(|it| it.namespace.as_deref()).collect()
+        const SHORT_RUN: usize = 16;
+        let (mut first_pods, mut at) = (Vec::new(), 0);
+        while let Some((first, _)) = self.pods.nth(at) {
+            first_pods.push(first);
+            // A search through all pods is slower than a few steps.
+            let short = (1..SHORT_RUN).find(|ahead| self.pods.nth(at + ahead).is_none_or(|(id, _)| id.namespace != first.namespace));
+            at += short.unwrap_or_else(|| self.pods.part(&|id| id.namespace.cmp(&first.namespace)).len().max(1));
+        }
+        first_pods.into_iter().chain(self.others.keys()).filter_map(|it| it.namespace.as_deref()).collect()
     }
 
     /// Whether a pod has one of these roles.

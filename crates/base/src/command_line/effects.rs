@@ -14,21 +14,28 @@ const UNRELATED: &str = "alias cd clear cls date echo exit export git history ho
 const UNRELATED_VERBS: &str = "api-resources api-versions completion config explain help options plugin";
 
 /// Whether kubectl is known to reach the same cluster after this line as before it.
-pub fn keeps_cluster(line: &str) -> bool {
-    shell::commands(line).into_iter().all(|text| {
-        let command = CommandLine::parse(text);
-        if let Some(switch) = command.switch() {
-            return matches!(switch, Switch::Namespace(_));
-        }
-        if !command.is_kubectl() {
-            let is_known = is_listed(STAYING, &command.program) || NETWORK_CLIENTS.contains(&command.program.as_str());
-            return is_known && !text.contains(".kube") && !text.contains("KUBECONFIG");
-        }
-        match command.verb.as_str() {
-            "config" => command.operands.first().is_some_and(|word| matches!(word.as_str(), "view" | "current-context" | "get-contexts")),
-            verb => VERBS.contains(&verb) || verb == "adm",
-        }
-    })
+///
+/// `parsed` is the line's main command. Most lines have no other.
+pub fn keeps_cluster(line: &str, parsed: &CommandLine) -> bool {
+    let is_single = !line.contains([';', '&', '|', '\n', '(', '`']);
+    if is_single && parsed.is_kubectl() {
+        return stays(line, parsed);
+    }
+    shell::commands(line).into_iter().all(|text| stays(text, &CommandLine::parse(text)))
+}
+
+fn stays(text: &str, command: &CommandLine) -> bool {
+    if let Some(switch) = command.switch() {
+        return matches!(switch, Switch::Namespace(_));
+    }
+    if !command.is_kubectl() {
+        let is_known = is_listed(STAYING, &command.program) || NETWORK_CLIENTS.contains(&command.program.as_str());
+        return is_known && !text.contains(".kube") && !text.contains("KUBECONFIG");
+    }
+    match command.verb.as_str() {
+        "config" => command.operands.first().is_some_and(|word| matches!(word.as_str(), "view" | "current-context" | "get-contexts")),
+        verb => VERBS.contains(&verb) || verb == "adm",
+    }
 }
 
 /// Whether the output of this line says nothing about health, whatever it is.
@@ -69,7 +76,7 @@ mod tests {
             ("kubectl config set-cluster a --server=b", false),
             ("kubectl gs login", false),
         ] {
-            assert_eq!(keeps_cluster(line), keeps, "{line}");
+            assert_eq!(keeps_cluster(line, &CommandLine::parse(line)), keeps, "{line}");
         }
     }
 

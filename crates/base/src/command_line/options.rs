@@ -83,7 +83,10 @@ impl OptionTable {
     /// Finds an option by its letter or its long name, without dashes.
     pub(super) fn find(&self, spelling: &str) -> Option<KnownOption> {
         for entry in self.rows.iter().flat_map(|row| row.split_ascii_whitespace()) {
-            let names = entry.trim_end_matches('=');
+            let names = entry.strip_suffix('=').unwrap_or(entry);
+            if !names.starts_with(spelling) && !names.ends_with(spelling) {
+                continue;
+            }
             let (short, name) = names.split_once(':').unwrap_or((names, names));
             if spelling == short || spelling == name {
                 return Some(KnownOption { name, takes_value: entry.ends_with('=') });

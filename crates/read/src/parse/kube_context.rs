@@ -69,7 +69,7 @@ impl KubeContext {
     /// Notes a typed line and the host in its prompt. Returns whether kubectl may now reach another cluster.
     pub(super) fn note_move(&mut self, line: &str, command: &CommandLine, host: Option<&str>) -> bool {
         let is_other_host = host.is_some_and(|host| self.prompt_host.replace(host.to_owned()).is_some_and(|last| last != host));
-        let has_moved = is_other_host || !keeps_cluster(line);
+        let has_moved = is_other_host || !keeps_cluster(line, command);
         self.is_stale |= has_moved && command.switch().is_none() && self.context.is_some();
         has_moved
     }

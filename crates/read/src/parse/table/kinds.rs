@@ -68,8 +68,8 @@ pub fn identify(header: &[&str]) -> Vec<&'static str> {
     for it in printed() {
         let mut rest = header.iter().copied();
         // Order matters: `NAME STATUS AGE` and `NAME AGE STATUS` belong to different kinds.
-        let found = it.always().filter(|want| rest.by_ref().any(|have| have == *want)).count();
-        let complete = found == it.always().count();
+        let found = it.always().take_while(|want| rest.any(|have| have == *want)).count();
+        let complete = found == it.always.len();
         // A header without all columns was cut off at the right, or is not one.
         let cut = !complete && found == all && found >= 3;
         if !complete && !cut {

@@ -1,7 +1,5 @@
 //! Recognises other programs' output by the signatures in `signs.yaml`.
 
-use memchr::memmem;
-
 use crate::ingest::window::Lookahead;
 
 /// A signature and the program that prints it.
@@ -67,17 +65,26 @@ pub(crate) fn matches_sign(sign: &str, line: &str) -> bool {
                 .chars()
                 .all(|c| matches!(c, '-' | '+' | '=' | '|' | '─' | '│' | ' ' | '┌' | '┬' | '┐' | '├' | '┼' | '┤' | '╞' | '╪' | '╡'));
     }
+    // Nearly every line differs in its first letter.
+    if sign.as_bytes().first().is_some_and(|first| first.is_ascii_alphabetic() && line.as_bytes().first() != Some(first)) {
+        return false;
+    }
     let mut pieces = sign.split('…');
     let Some(mut rest) = pieces.next().and_then(|first| after(line, first)) else { return false };
     pieces.all(|piece| {
         let (literal, tail) = piece.split_at(piece.find('#').unwrap_or(piece.len()));
-        let found =
-            memmem::find(rest.as_bytes(), literal.as_bytes()).and_then(|at| rest.get(at + literal.len()..)).and_then(|it| after(it, tail));
+        let found = after_literal(rest, literal).and_then(|it| after(it, tail));
         found.is_some_and(|found| {
             rest = found;
             true
         })
     })
+}
+
+/// The text after the first occurrence of a literal. Both are short, so building a searcher would take longer than the search.
+fn after_literal<'a>(text: &'a str, literal: &str) -> Option<&'a str> {
+    let Some(first) = literal.bytes().next() else { return Some(text) };
+    memchr::memchr_iter(first, text.as_bytes()).find_map(|at| text.get(at..)?.strip_prefix(literal))
 }
 
 /// The text after a piece of a signature, in which `#` stands for a number.
