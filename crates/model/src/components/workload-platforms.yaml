@@ -99,6 +99,15 @@
     talks: [kube-apiserver]
     en: [starts recurring runs, Starts pipeline runs on a schedule., Recurring runs do not start.]
     zh: [定时启动流水线, 按计划启动流水线。, 周期性运行不再启动。]
+  - names: [ml-pipeline-viewer-crd]
+    name: Pipelines viewer controller
+    talks: [kube-apiserver]
+    en: [starts viewers, Starts a TensorBoard pod for each Viewer object., 'Runs continue, but new TensorBoard viewers do not start.']
+    zh: [启动查看器, 为每个 Viewer 对象启动一个 TensorBoard Pod。, 流水线继续运行，但新的 TensorBoard 查看器无法启动。]
+  - names: [ml-pipeline-visualizationserver]
+    name: Pipelines visualization server
+    en: [renders charts, Renders the Python-based visualizations of a pipeline run., 'Runs continue, but those visualizations do not load.']
+    zh: [生成图表, 为流水线运行生成基于 Python 的可视化图表。, 流水线继续运行，但这些图表无法加载。]
   - names: [centraldashboard, ml-pipeline-ui, katib-ui, web-app]
     name: Kubeflow web interface
     en: [serves web pages, Serves one section of Kubeflow's web interface., That section does not load. Running jobs are not affected.]
