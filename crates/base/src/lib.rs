@@ -15,6 +15,7 @@
 pub mod command_line;
 pub mod failure;
 pub mod folded;
+pub mod hosts;
 pub mod i18n;
 pub mod kind;
 pub mod order;

@@ -4,11 +4,32 @@
 
 use std::ops::Range;
 
-use crate::endpoints::{Parts, private_parts};
+use porthole_base::hosts::{Host, hosts_in};
+
+use crate::endpoints::{Parts, host_and_port, names_secret, private_parts};
 use crate::hit::{Finds, Secret};
 
 /// Directives of nginx, Caddy and `HAProxy` that name a backend.
 const DIRECTIVES: [&str; 6] = ["proxy_pass", "grpc_pass", "fastcgi_pass", "uwsgi_pass", "reverse_proxy", "server"];
+/// The ports of common databases, caches and brokers. With another number, `alice:1234` may be a login.
+const SERVER_PORTS: [u16; 14] = [1433, 2181, 2379, 3306, 4222, 5432, 5672, 6379, 6432, 9042, 9092, 9200, 11211, 27017];
+/// Words of lines whose address is not called: it is the program's own, or one that it accepts or rewrites.
+const NOT_CALLED: [&str; 14] = [
+    "advertise",
+    "advertised",
+    "allow",
+    "allowed",
+    "audience",
+    "bind",
+    "cors",
+    "deny",
+    "listen",
+    "origin",
+    "origins",
+    "redirect",
+    "rewrite",
+    "trusted",
+];
 /// What may surround a key or a value. Inside a quoted file, quotes are escaped.
 const PUNCTUATION: [char; 6] = [' ', '"', '\'', '\\', ',', ';'];
 
@@ -47,9 +68,9 @@ fn of_file(text: &str, line_break: &str) -> Option<Parts> {
     has_address.then_some(parts)
 }
 
-/// The private parts of a line; `None` if it is not a directive or a setting with an address.
+/// The private parts of a line; `None` if it has no address.
 fn of_line(line: &str) -> Option<Parts> {
-    of_directive(line).or_else(|| of_setting(line))
+    of_directive(line).or_else(|| of_setting(line)).or_else(|| around_services(line))
 }
 
 /// `proxy_pass http://api:8080/v1;`, `server one api:8080 check`, `location / { proxy_pass http://api; }`.
@@ -80,6 +101,42 @@ fn of_setting(line: &str) -> Option<Parts> {
     let is_key = !key.is_empty() && key.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'.'));
     let parts = (is_pair && is_key).then(|| private_parts(key, written.trim_end_matches(PUNCTUATION))).flatten()?;
     Some(shifted(parts, line.len() - written.len()).collect())
+}
+
+/// Everything in a line except the Services that it names. The character beside each stays, so that it remains a word.
+fn around_services(line: &str) -> Option<Parts> {
+    let (mut parts, mut from) = (Parts::new(), 0);
+    for host in called_services(line) {
+        parts.extend(words_in(line, from..line.floor_char_boundary(host.range.start.saturating_sub(1)).max(from)));
+        from = line.ceil_char_boundary(host.range.end + 1);
+    }
+    parts.extend(words_in(line, from..line.len()));
+    (from > 0).then_some(parts)
+}
+
+/// The Services that a line of a configuration file names, in any syntax: by their full DNS name, or with the port of a common server.
+pub fn called_services(line: &str) -> Vec<Host<'_>> {
+    if line.trim_start().starts_with(['#', ';', '/']) {
+        return Vec::new();
+    }
+    let code = line.split(" #").next().unwrap_or_default();
+    let is_service = |host: &Host<'_>| {
+        let is_server = !host.name.contains('.') && host.port.is_some_and(|port| SERVER_PORTS.contains(&port));
+        // An `@` follows the login of a URL, and a secret's name stands right before its value.
+        let is_login = code.get(host.range.end..).and_then(|rest| rest.split(' ').next()).is_some_and(|rest| rest.contains('@'));
+        let key = code
+            .get(..host.range.start)
+            .and_then(|before| before.rsplit(|c: char| !c.is_alphanumeric() && c != '_').find(|word| !word.is_empty()));
+        let follows_login = code.get(..host.range.start).is_some_and(|before| before.ends_with('@'));
+        (host.is_service_name() || is_server)
+            && host_and_port(host.name).is_some()
+            && !is_login
+            && (follows_login || !key.is_some_and(names_secret))
+    };
+    let services: Vec<Host<'_>> = hosts_in(code).filter(is_service).collect();
+    let before = services.first().and_then(|first| code.get(..first.range.start)).unwrap_or_default();
+    let is_called = !before.split(|c: char| !c.is_alphabetic()).any(|word| NOT_CALLED.iter().any(|known| word.eq_ignore_ascii_case(known)));
+    if is_called { services } else { Vec::new() }
 }
 
 /// A range of a line without the punctuation at its ends; `None` if nothing else is in it.
@@ -118,6 +175,12 @@ mod tests {
             ("data.nginx.conf", "location / {\n  proxy_pass http://api:8080;\n", "<redacted>\n  proxy_pass http://api:8080;\n"),
             ("data.nginx.conf", "location / { proxy_pass http://api:8080; }\n", "<redacted> proxy_pass http://api:8080; <redacted>\n"),
             ("data.nginx.conf", "# location / { proxy_pass http://api:8080; }\n", "<redacted>"),
+            ("data.main.cf", "transport = lmtp:inet:mda.mail.svc:24\n", "<redacted>:mda.mail.svc:24\n"),
+            ("data.a.ini", "* = host=db.shop.svc password=hunter2\n", "<redacted>=db.shop.svc <redacted>\n"),
+            ("data.a.php", "$config['cache'] = ['redis:6379'];\n", "<redacted>'redis:6379'<redacted>\n"),
+            ("data.a.php", "$dsn = 'pgsql://app:hunter2@db.shop.svc/books';\n", "<redacted>@db.shop.svc/<redacted>\n"),
+            ("data.a.php", "$dsn = 'pgsql://app:5432@localhost';\n", "<redacted>"),
+            ("data.a.conf", "; host db.shop.svc\npassword bob:5432\nallow web.shop.svc\nalice:1234\n", "<redacted>"),
             ("data.haproxy.cfg", "server one api:8080 check\n", "server <redacted> api:8080 <redacted>\n"),
         ] {
             assert_eq!(value(key, text), expected, "{key}");

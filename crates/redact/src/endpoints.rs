@@ -158,7 +158,7 @@ fn is_plain_address(name: &str, word: &str) -> bool {
 }
 
 /// Reads `host` or `host:port`. The host is an IPv4 address, or a lowercase DNS name that does not look like a token.
-fn host_and_port(word: &str) -> Option<(&str, Option<u16>)> {
+pub(super) fn host_and_port(word: &str) -> Option<(&str, Option<u16>)> {
     let (host, port) = match word.split_once(':') {
         Some((_, port)) if port.starts_with(['0', '+']) => return None,
         Some((host, port)) => (host, Some(port.parse::<u16>().ok()?)),

@@ -47,6 +47,7 @@ use std::ops::Range;
 
 use porthole_base::order::SharedSort;
 
+pub use crate::config::called_services;
 use crate::hit::{Finds, Found, Secret};
 use crate::scan::Scan;
 

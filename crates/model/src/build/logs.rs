@@ -12,6 +12,7 @@ use porthole_base::order::SharedSort;
 use porthole_base::span::{Seen, Span};
 use porthole_base::time::Clock;
 use porthole_read::parse::log::access::Request;
+use porthole_read::parse::log::peer::Peer;
 use porthole_read::parse::log::timing::Mark;
 use porthole_read::parse::record::{LogLine, LogOf, LogRead};
 
@@ -114,11 +115,12 @@ impl Logs {
     }
 
     /// Adds the peer that a line of the last of `parts` parts names.
-    pub(crate) fn add_peer(&mut self, of: LogOf<'_>, peer: &str, span: Span, parts: usize) {
+    pub(crate) fn add_peer(&mut self, of: LogOf<'_>, peer: Peer<'_>, time: Option<Clock>, span: Span, parts: usize) {
         let part = last_index(parts);
         if self.calls.len() < MAX_FACTS {
-            self.calls
-                .extend(of.name.and_then(|pod| LoggedAddress::peer(ObjectRef::pod(of.namespace, pod), peer, span)).map(|it| (part, it)));
+            self.calls.extend(
+                of.name.and_then(|pod| LoggedAddress::peer(ObjectRef::pod(of.namespace, pod), peer, time, span)).map(|it| (part, it)),
+            );
         }
     }
 

@@ -174,7 +174,7 @@ impl Sink for Builder {
                 let part = u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX);
                 self.logs.add(line, part);
             }
-            Record::LogPeer(of, peer, span) => self.logs.add_peer(of, peer, span, self.parts.len()),
+            Record::LogPeer(of, peer, time, span) => self.logs.add_peer(of, peer, time, span, self.parts.len()),
             Record::LogAgain(times) => self.logs.repeat_last(times),
             Record::LogListener(of, ip, port, span) => self.logs.add_listener(of, ip, port, span, self.parts.len()),
             Record::LogRead(log) => self.logs.read(log, &mut self.parts),

@@ -158,7 +158,7 @@ impl Reference {
             Relation::CallsOutside if self.field.key == LOG => {
                 phrase!("connects to {target}, according to its log", "据日志连接 {target}", target = target)
             }
-            Relation::Connects => phrase!("connects to {target}, according to its log", "据日志连接 {target}", target = target),
+            Relation::Connects => phrase!("connects to {target}, according to a log", "据日志连接 {target}", target = target),
             Relation::Calls | Relation::CallsOutside => phrase!("is configured to call {target}", "按配置访问 {target}", target = target),
             Relation::Needs => phrase!("cannot start without {target}", "缺少 {target} 就无法启动", target = target),
             Relation::DependsOn => phrase!("depends on {target}", "依赖 {target}", target = target),

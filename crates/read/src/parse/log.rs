@@ -12,7 +12,7 @@ mod meaning;
 mod mentions;
 pub(crate) mod of_path;
 pub(crate) mod owner;
-mod peer;
+pub mod peer;
 pub(crate) mod program;
 pub(crate) mod reading;
 pub mod said;

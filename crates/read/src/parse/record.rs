@@ -2,10 +2,12 @@
 //! text, so the receiver copies what it needs.
 
 use porthole_base::span::{Seen, Span};
+use porthole_base::time::Clock;
 use porthole_base::tree::{Place, Value};
 pub use porthole_catalogue::level::Level;
 
 use crate::parse::formats::alerts::Alert;
+use crate::parse::log::peer::Peer;
 use crate::parse::outline::Field;
 
 /// The conditions of a node, besides Ready, that a row may have as columns of the same name.
@@ -42,8 +44,8 @@ pub enum Record<'a> {
     LogRead(LogRead<'a>),
     /// Output of another program.
     Program(&'a str, Span),
-    /// A log line names a URL, `host:port` or host that its program connects to or fails on.
-    LogPeer(LogOf<'a>, &'a str, Span),
+    /// A log line shows the other end of a connection, at this time.
+    LogPeer(LogOf<'a>, Peer<'a>, Option<Clock>, Span),
     /// A log line says that its program listens on a port, of one address if it names that.
     LogListener(LogOf<'a>, Option<core::net::IpAddr>, u16, Span),
     /// A line of a log reports a migration of data.

@@ -167,7 +167,7 @@ impl Builder<'_, '_> {
     fn needs_card(&self, reference: &Reference, from: usize, id: &ObjectRef, fails: bool) -> bool {
         match reference.relation {
             Relation::Calls | Relation::CallsOutside | Relation::Routes => true,
-            Relation::Connects => self.all.items.get(from).is_some_and(|it| it.card.is_faulty()),
+            Relation::Connects => reference.state == State::Resolved || self.all.items.get(from).is_some_and(|it| it.card.is_faulty()),
             Relation::Selects => false,
             _ => fails || self.is_open(from) && !is_given(id) || object_health(self.report, id, Health::Ok) >= Health::Look,
         }

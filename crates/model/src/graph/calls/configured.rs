@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::kind::Kind;
-use porthole_redact::is_host_variable;
+use porthole_redact::{called_services, is_host_variable};
 
 use crate::graph::Graph;
 use crate::graph::address::Address;
@@ -131,7 +131,13 @@ fn as_variables<'a>(entries: &[&'a Node]) -> Vec<Found<'a>> {
 fn in_file(file: &Node) -> impl Iterator<Item = Found<'_>> {
     let lines = file.text().unwrap_or_default().lines().filter(|line| !line.trim_start().starts_with('#'));
     lines.flat_map(move |line| {
-        Address::all_in(line).map(move |address| Found { name: "", field: file, address }).chain(bare_host(file, line))
+        let mut addresses: Vec<Address<'_>> = Address::all_in(line).collect();
+        for service in called_services(line) {
+            if addresses.iter().all(|known| known.host != service.name) {
+                addresses.push(Address { host: service.name, port: service.port, scheme: "" });
+            }
+        }
+        addresses.into_iter().map(move |address| Found { name: "", field: file, address }).chain(bare_host(file, line))
     })
 }
 

@@ -19,6 +19,7 @@ use memchr::memmem::Finder;
 use porthole_base::strings::contains_word;
 use porthole_base::time::duration::{duration_in, parse_duration};
 use porthole_catalogue::complaint::tells_of_failure;
+pub(super) use words::haproxy_words;
 
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::message_of_line;

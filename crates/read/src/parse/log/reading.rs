@@ -1,6 +1,7 @@
 //! Reads logs line by line: finds where they end and which lines have a meaning.
 
 mod emit;
+mod mentioned;
 
 use porthole_base::failure::{Strength, has_phrase, may_be_error};
 use porthole_base::span::Span;
@@ -16,6 +17,7 @@ use crate::parse::log::level::reports_failure;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::meaning::{describes_option, signature};
 use crate::parse::log::owner::Owner;
+use crate::parse::log::reading::mentioned::SeenPeers;
 use crate::parse::log::said::{time_of_line, truncate};
 use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::shapes::line;
@@ -90,8 +92,7 @@ pub(crate) struct LogReading {
     /// The previous line of a journal, if it has no level, produced no record, and may be why its program exits.
     unmarked_line: Option<(String, Span)>,
     follows_systemd: bool,
-    /// The peers that have produced a record.
-    peers: Vec<String>,
+    peers: SeenPeers,
 }
 
 impl LogReading {
@@ -123,7 +124,7 @@ impl LogReading {
             units: UnitReader::default(),
             unmarked_line: None,
             follows_systemd: true,
-            peers: Vec::new(),
+            peers: SeenPeers::default(),
         }
     }
 

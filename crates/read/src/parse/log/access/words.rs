@@ -48,7 +48,7 @@ pub(super) fn read(line: &str) -> Option<Request<'_>> {
     };
     request.status = status(word(at))?;
     (request.millis, request.backend) = match parts.first().copied().and_then(haproxy_words) {
-        Some((name, total)) => (millis(total, "ms"), if is_backend(name) { name } else { "" }),
+        Some((name, _, total)) => (millis(total, "ms"), if is_backend(name) { name } else { "" }),
         None => (duration(&parts, &unquoted), backend(&parts).unwrap_or_default()),
     };
     // The upstream follows the name of its backend. The address before that may be a client's.
@@ -133,16 +133,17 @@ fn place_of_status(words: &[&str], target: usize, protocol: Option<usize>) -> Op
     after_protocol.or_else(|| (target..words.len()).chain(0..target).find(is_status))
 }
 
-/// `HAProxy` writes `backend/server` and then five timers, of which the last is the total.
-fn haproxy_words(start: &str) -> Option<(&str, &str)> {
+/// The backend, the server and the total time in a line of `HAProxy`. It writes `backend/server`, and then five timers, or three for TCP.
+pub(in crate::parse::log) fn haproxy_words(start: &str) -> Option<(&str, &str, &str)> {
     let words = Some(start).filter(|start| memchr::memchr_iter(b'/', start.as_bytes()).count() >= 4)?.split(' ');
     let are_timers = |word: &str| {
         word.ends_with(|c: char| c.is_ascii_digit())
-            && word.bytes().filter(|byte| *byte == b'/').count() == 4
+            && matches!(word.bytes().filter(|byte| *byte == b'/').count(), 2 | 4)
             && word.split('/').all(|timer| timer.parse::<i32>().is_ok())
     };
-    let (names, timers) = words.clone().zip(words.skip(1)).find(|(_, word)| are_timers(word))?;
-    names.split('/').next().zip(timers.rsplit('/').next())
+    let (names, timers) = words.clone().zip(words.skip(1)).find(|(names, word)| names.contains('/') && are_timers(word))?;
+    let (backend, server) = names.split_once('/')?;
+    Some((backend, server, timers.rsplit('/').next()?))
 }
 
 /// Most quoted parts come from the client, so they do not count. Each unquoted word has the number of quotes before it.

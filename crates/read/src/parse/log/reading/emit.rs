@@ -14,20 +14,12 @@ use crate::parse::log::begin::LogEvidence;
 use crate::parse::log::event::warning;
 use crate::parse::log::level::level_of_message;
 use crate::parse::log::line::{Body, Line};
-use crate::parse::log::listener::listener;
 use crate::parse::log::meaning::{describes_option, left_out, repeated, signature_of_line};
-use crate::parse::log::mentions::{Topic, topics};
-use crate::parse::log::peer::peer;
 use crate::parse::log::reading::{Last, LogReading};
 use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::timing::{Mark, clock_of, clock_of_text, common_log_time};
 use crate::parse::log::wrapped::CONTINUATIONS;
 use crate::parse::record::{Check, EventLine, Level, LogLine, Record};
-
-/// Programs log their connections when they start. Later lines are not searched for peers unless they report a problem.
-const MAX_STARTUP_LINES: u32 = 200;
-/// Maximum number of distinct peers in one log.
-const MAX_PEERS: usize = 32;
 
 impl LogReading {
     /// Emits the meaning of a line, if it has one.
@@ -74,7 +66,7 @@ impl LogReading {
                 || has_failed_url(text)
                 || has_failed_call(text));
         let level = if is_unmarked_error { Level::Error } else { level };
-        self.emit_mentions(line, level, span, sink);
+        self.emit_mentions(text, line, request, level, span, sink);
         let of = self.owner.owner_of(line);
         // The status of a pod's request is counted, so only its flags and its error text are messages.
         let counted = request.filter(|request| request.status > 0 && !request.is_probe && of.name.is_some());
@@ -123,31 +115,6 @@ impl LogReading {
         let ends_traceback = std::mem::replace(&mut self.is_in_traceback, line.rest.starts_with("Traceback (most recent"));
         let names_class = || line.rest.split_once(": ").is_some_and(|(class, _)| !class.contains(' '));
         if ends_traceback && level == Level::Unknown && names_class() { Level::Error } else { level }
-    }
-
-    /// The addresses and migrations that a line names.
-    fn emit_mentions(&mut self, line: &Line<'_>, level: Level, span: Span, sink: &mut dyn Sink) {
-        let (of, is_starting) = (self.owner.owner_of(line), self.rows <= MAX_STARTUP_LINES);
-        if !is_starting && level < Level::Warning {
-            return;
-        }
-        let topics = topics(line.rest);
-        let may_name_peer = of.name.is_some() && topics.contains(&Topic::Peer) && self.peers.len() < MAX_PEERS;
-        if may_name_peer && let Some(peer) = peer(line.rest).filter(|peer| self.peers.iter().all(|known| known != peer)) {
-            self.peers.push(peer.to_owned());
-            sink.record(Record::LogPeer(of, peer, span));
-        }
-        if of.name.is_some()
-            && is_starting
-            && level < Level::Error
-            && topics.contains(&Topic::Listener)
-            && let Some((ip, port)) = listener(line.rest)
-        {
-            sink.record(Record::LogListener(of, ip, port, span));
-        }
-        if is_starting && topics.contains(&Topic::Migration) {
-            sink.record(Record::LogMigration(of, span));
-        }
     }
 
     /// A line without a meaning or a serious level.
