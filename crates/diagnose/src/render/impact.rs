@@ -8,6 +8,7 @@ use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
+use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_names, pod_status};
@@ -68,7 +69,7 @@ pub(super) fn add(
 ) -> (Vec<ObjectRef>, Option<(Phrase, ObjectRef)>) {
     story.still_works.splice(0..0, ready_nodes(cluster, members));
     let (mut affected, mut first_caller) = (Vec::new(), None);
-    for Statement { section, topic, phrase } in statements(cluster, replicas, members, &mut affected) {
+    for Statement { section, topic, phrase } in statements(cluster, replicas, members, !story.hit.is_empty(), &mut affected) {
         if let Topic::Caller(caller) = &topic {
             first_caller.get_or_insert_with(|| (phrase.clone(), caller.clone()));
         }
@@ -82,8 +83,14 @@ pub(super) fn add(
     (affected, first_caller)
 }
 
-/// Also adds the holders of the failing calls and routes to `affected`.
-fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], affected: &mut Vec<ObjectRef>) -> Vec<Statement> {
+/// Also adds the holders of the failing calls and routes to `affected`. `has_hit` says that the rule has its own sentence about what fails.
+fn statements(
+    cluster: &Cluster,
+    replicas: &Replicas<'_>,
+    members: &[&Finding],
+    has_hit: bool,
+    affected: &mut Vec<ObjectRef>,
+) -> Vec<Statement> {
     let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
     let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
     let down = pods_down(cluster, members.iter().filter(|it| it.severity >= Severity::Warning).flat_map(|it| it.objects()));
@@ -104,26 +111,34 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], 
     let mut workloads = replicas.workloads_of(&down);
     workloads.order_by_key(tier_of);
     // The finding itself names a single pod.
-    if down.len() > 1 {
-        all.push(hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
-    }
-    all.extend(of_workloads(&workloads, &down));
-    all.extend(workloads.iter().find_map(|workload| without_add_on(cluster, workload, &down)).map(|phrase| hit(Topic::Other, phrase)));
+    let mut count = (down.len() > 1).then(|| hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
+    // The state of a single workload says more than a count of its pods.
+    all.extend(count.take_if(|_| workloads.len() != 1));
+    let is_unsaid = !has_hit && all.is_empty() && workloads.len() == 1;
+    let loss = workloads.iter().find_map(|workload| without_add_on(cluster, workload, &down, is_unsaid));
+    let mut loss = loss.map(|phrase| hit(Topic::Other, phrase));
+    all.extend(loss.take_if(|_| is_unsaid));
+    all.extend(of_workloads(&workloads, &down).into_iter().chain(loss).chain(count));
     services.order_by_key(|it| tier_of(it));
     for service in services.into_iter().take(MAX_NAMED) {
         let name = &service.name;
         let phrase = phrase!("Service {name} is down: it has no ready pods.", "Service {name} 不可用：后端没有就绪的 Pod。", name = name);
         all.push(hit(Topic::Other, phrase));
     }
+    if is_unsaid && all.is_empty() {
+        all.extend(workloads.first().and_then(|workload| only_pod(cluster, workload)).map(|phrase| hit(Topic::Other, phrase)));
+    }
     all.extend(other_pods(cluster, replicas, &down));
     all
 }
 
-/// What the cluster loses with an add-on that has no ready pod. The rules for the control plane, DNS and the pod network say that themselves.
-fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
+/// What the cluster loses with an add-on that has no ready pod. The rules for the control plane, DNS and the pod network usually say that
+/// themselves, unless it `is_unsaid`.
+fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>, is_unsaid: bool) -> Option<Phrase> {
     let pod = workload.pods.first()?;
     let role = pod.component.as_ref()?.role;
-    if role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy) || !workload.ready(down).is_empty() {
+    let has_own_rules = role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy);
+    if has_own_rules && !is_unsaid || !workload.ready(down).is_empty() {
         return None;
     }
     cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref())?;
@@ -135,6 +150,15 @@ fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&Ob
         return None;
     }
     Some(phrase!("Without {name}: {loss}", "{name} 不可用时：{loss}", name = record.name, loss = record.without.phrase()))
+}
+
+/// A workload is down with its only pod, if a whole list shows that it has no other.
+fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phrase> {
+    let [pod] = workload.pods.as_slice() else { return None };
+    let is_replica = matches!(WorkloadId::around(pod).kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
+    let is_listed = cluster.pods.len() > 1 && cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some();
+    (is_replica && is_listed && pod.is_ready() == Some(false))
+        .then(|| phrase!("{name} is down: its only pod is not ready.", "{name} 不可用：它唯一的 Pod 未就绪。", name = &workload.name))
 }
 
 /// Pods that were never created are in no list, so only their controller shows the loss.

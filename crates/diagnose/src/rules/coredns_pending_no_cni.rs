@@ -16,6 +16,7 @@ pub(super) const RULE: Rule = Rule {
     depth: Depth::Cause,
     phases: &[Phase::Schedule, Phase::Sandbox],
     site: &[Site::Dns],
+    absent_part: Some("cni"),
     check,
     explains: &[Consequence::new("sched-untolerated-taint", crate::families::dns::is_server)],
     ..Rule::DEFAULT

@@ -63,7 +63,10 @@ fn finding(cluster: &Cluster, node: &Node, span: Span, is_reported: bool, ready_
     }
     let (why, fix) = words(cluster, node, agent, plugin.is_some(), ready_node);
     let mut next = Vec::new();
-    if let Some(pod) = agent {
+    if let Some(pod) = agent.filter(|pod| !pod.has_restarted()) {
+        let describe = command!("kubectl describe pod{of} {name}", of = namespace_flag(&pod.id), name = pod.id.name);
+        next.push(describe.suggest(say!(shows_why_not_started)));
+    } else if let Some(pod) = agent {
         // Without --ignore-errors it stops at the first container that has not restarted.
         next.push(
             command!(

@@ -12,6 +12,7 @@ en:
   note_node_network_failing: the node's network agent is failing
   note_plugin_binary: a plugin binary is missing
   shows_why_agent: why the agent exits
+  shows_why_not_started: why the agent is not ready, under Events
   shows_network_agent: is there a network agent, and is it running?
   shows_cni_configuration: the CNI configuration and plugins
   title_node_no_agent: 'Node {name} has no pod network: its agent {agent} is failing'
@@ -38,6 +39,7 @@ zh:
   note_node_network_failing: 它的网络代理失败
   note_plugin_binary: 缺少插件二进制文件
   shows_why_agent: 代理退出的原因
+  shows_why_not_started: Events 中代理未就绪的原因
   shows_network_agent: 该节点上有网络代理吗？它在运行吗？
   shows_cni_configuration: CNI 配置与插件
   title_node_no_agent: 节点 {name} 没有 Pod 网络：网络代理 {agent} 失败
