@@ -13,7 +13,6 @@ pub(crate) mod key_strings;
 pub(crate) mod keys;
 pub(crate) mod keys_overlay;
 pub mod licences;
-mod moments;
 pub(crate) mod notice_strings;
 pub(crate) mod page;
 pub(crate) mod print;

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use porthole_base::i18n::Phrase;
 use porthole_diagnose::views::moments::of_open;
-use porthole_layout::timeline::strip::times;
+use porthole_layout::diagram::when::times;
 use porthole_session::Session;
 use porthole_session::report::Report;
 

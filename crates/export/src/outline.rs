@@ -3,6 +3,7 @@
 use porthole_base::i18n::Lang;
 use porthole_base::phrase;
 use porthole_layout::diagram::chips::group;
+use porthole_layout::diagram::when::when_band;
 use porthole_layout::scene::{Caption, Content, Drawn, Face, Format, Health, Part, Scene};
 
 use crate::picture::steps::circled;
@@ -31,7 +32,8 @@ impl<'a> Outline<'a> {
                     | Content::Tick { .. }
                     | Content::Label(_)
                     | Content::Track(..)
-            ) && it.id != group("progress", "")
+                    | Content::Moment(_)
+            ) && ![group("progress", ""), when_band()].contains(&it.id)
                 && (!matches!(it.content, Content::Section { .. }) || !has_titles)
         };
         let parts: Vec<Option<&Part>> = scene.parts.iter().map(|it| Some(it).filter(is_kept)).collect();

@@ -29,6 +29,7 @@ mod opening;
 mod overview;
 mod pod_sample;
 mod router;
+pub mod when;
 mod wires;
 
 use std::collections::BTreeSet;
@@ -218,27 +219,40 @@ pub fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut Diagra
         all
     };
     let is_only_map = request.parts.contains(&only_map());
+    let when = when::Moments::new(report, focus);
+    let above_when = when.as_ref().map_or(room, |when| when.room_above(room));
+    let finish = |mut scene: Scene| {
+        letters::add(&mut scene, focus);
+        if let Some(when) = &when {
+            when.add_below(&mut scene, room);
+        }
+        without_partial_counts(report, scene)
+    };
     let mut draw = |level: &Level| match level {
-        Level::Workload(id) => application::draw(report, &survey.inventory, focus, id, room),
+        Level::Workload(id) => application::draw(report, &survey.inventory, focus, id, above_when),
         _ if generic::applies(report, focus) => None,
         Level::Cluster => {
             let content = DiagramRequest { width: 0, height: request.height.min(1), ..request.clone() };
             cache.overview.take_if(|(built_for, _)| *built_for != content);
             let (_, overview) =
                 cache.overview.get_or_insert_with(|| (content, overview::Overview::new(report, survey, &with_reason(), focus)));
-            Some(overview.draw(report, focus, room))
+            Some(overview.draw(report, focus, above_when))
         }
-        Level::Nodes => Some(hosts::draw(report, survey, inventory, focus, room)),
+        Level::Nodes => Some(hosts::draw(report, survey, inventory, focus, above_when)),
         Level::Namespace(name) => {
             let is_whole = request.namespace.is_none() && (is_only_map || !opening::is_live(&report.cluster));
-            Some(namespace_map(report, focus, &survey.inventory, with_reason(), (name, is_whole), room).scene(report, focus, room))
+            Some(namespace_map(report, focus, &survey.inventory, with_reason(), (name, is_whole), room).scene(
+                report,
+                focus,
+                when.as_ref(),
+                room,
+            ))
         }
-        Level::Product(id) => Some(map::Map::of_product(report, with_reason(), focus, id)?.scene(report, focus, room)),
+        Level::Product(id) => Some(map::Map::of_product(report, with_reason(), focus, id)?.scene(report, focus, when.as_ref(), room)),
     };
     let of_map = || Some(Level::Namespace(is_only_map.then(|| opening::main_namespace(inventory))??.to_owned()));
-    if let Some(mut scene) = Level::of_request(request).or_else(of_map).and_then(|level| draw(&level)) {
-        letters::add(&mut scene, focus);
-        return without_partial_counts(report, scene);
+    if let Some(scene) = Level::of_request(request).or_else(of_map).and_then(|level| draw(&level)) {
+        return finish(scene);
     }
     let mut scene = Scene::default();
     for level in opening::levels(report, inventory, focus) {
@@ -249,8 +263,7 @@ pub fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut Diagra
             break;
         }
     }
-    letters::add(&mut scene, focus);
-    without_partial_counts(report, scene)
+    finish(scene)
 }
 
 /// The map of a namespace from the `focused` inventory. Its Services get their own cards if all of them fit.

@@ -5,7 +5,6 @@ mod axis;
 mod lanes;
 mod marks;
 mod signs;
-pub mod strip;
 
 use porthole_base::time::Stamp;
 use porthole_model::moment::newest_time;

@@ -39,7 +39,7 @@ pub(crate) fn is_fault(part: &Part) -> bool {
         && part.focusable
         && !matches!(
             part.content,
-            Content::Band(_) | Content::Frame(_) | Content::Track(..) | Content::Section { .. } | Content::Lane { .. }
+            Content::Band(_) | Content::Frame(_) | Content::Track(..) | Content::Moment(_) | Content::Section { .. } | Content::Lane { .. }
         )
 }
 

@@ -112,7 +112,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
             || part.is_card()
             || part.frame().is_some()
             || part.letter.is_some()
-            || matches!(part.content, Content::Track(..));
+            || matches!(part.content, Content::Track(..) | Content::Moment(_));
         let name = if (scene.is_fitted() || matches!(part.content, Content::Mark(_))) && written.contains('…')
             || is_terse && !words.starts_with(written.trim())
         {
@@ -171,7 +171,7 @@ fn written(svg: &Svg) -> String {
 fn ring(part: &Part, selected: Option<Located>) -> Html {
     let (radius, by) = match part.content {
         Content::Gauge(_) => (part.rect.h / 2.0 + 4.0, 4.0),
-        Content::Chip(_) | Content::Band(_) | Content::Card(..) | Content::Track(..) => (10.0, 2.0),
+        Content::Chip(_) | Content::Band(_) | Content::Card(..) | Content::Track(..) | Content::Moment(_) => (10.0, 2.0),
         _ => (13.0, 4.0),
     };
     let at: Rect = grown(part.rect, by);

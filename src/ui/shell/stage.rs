@@ -10,7 +10,6 @@ use crate::ui::context::App;
 use crate::ui::diagram::legend::Legend;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::diagram::{ViewProps, diagram};
-use crate::ui::shell::moments::strip;
 use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
@@ -28,7 +27,6 @@ pub(crate) fn stage(app: &App) -> Html {
             html! {
                 <>
                     <Room app={app.clone()}>{ content }</Room>
-                    { strip(app) }
                     <div class="stage-foot">if let Some(scene) = app.state.scene() { <Legend {scene} lang={app.lang()} /> }</div>
                 </>
             }

@@ -8,8 +8,6 @@ use porthole_base::i18n::Phrase;
 use porthole_diagnose::recovery::follow_up::Round;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::views::glance::incident_age;
-use porthole_diagnose::views::moments;
-use porthole_diagnose::views::moments::KeyMoment;
 use porthole_diagnose::views::search::Search;
 use porthole_explain::compare::comparison::Comparison;
 use porthole_explain::overview::{Fact, overview, properties};
@@ -57,8 +55,6 @@ pub struct ReportSummary<'a> {
     pub groupings: Vec<porthole_layout::request::Grouping>,
     /// The minimum age in seconds of each of the first incidents, if the text shows it.
     pub incident_ages: Vec<Option<i64>>,
-    /// The key moments of the same incidents.
-    pub(crate) moments: Vec<Vec<KeyMoment>>,
     /// The newest time in the text, in UTC.
     pub newest_time: Option<String>,
     /// The namespaces of the cluster's objects, sorted.
@@ -90,7 +86,6 @@ impl<'a> ReportSummary<'a> {
             has_nodes: !report.cluster.nodes.is_empty()
                 || !report.cluster.topology.control_plane.is_empty()
                 || report.cluster.pods.values().any(|pod| pod.node.is_some()),
-            moments: dated.clone().map(|incident| moments::of_open(&report.cluster, &report.diagnosis, incident)).collect(),
             incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
             newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),
             namespaces: report.cluster.namespaces().into_iter().map(str::to_owned).collect(),

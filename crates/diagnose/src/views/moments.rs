@@ -48,6 +48,8 @@ impl When {
 /// In the order in which simultaneous moments are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Stage {
+    /// What was there before the incident.
+    Before,
     Change,
     Failure,
     /// The first error in a log, which may be only its tail.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_layout::diagram::chips::heading_rect;
 use porthole_layout::geometry::{Point, Rect};
-use porthole_layout::scene::{Content, Drawn, Format, FrameRole, Part, Scene};
+use porthole_layout::scene::{Content, Drawn, Format, FrameRole, Health, Part, Scene};
 use porthole_layout::steps::{MAX_TRIED, Step};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
@@ -42,7 +42,8 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
                 continue;
             }
             let located = frame.unwrap_or(located);
-            let place = (at, kubelet_at_fault(scene, located).filter(|_| step.after.is_none()).unwrap_or(located));
+            let inside = || kubelet_at_fault(scene, located).or_else(|| agent_at_fault(scene, located, about.get(1)?));
+            let place = (at, if step.after.is_none() { inside().unwrap_or(located) } else { located });
             if !places.contains(&place) {
                 places.push(place);
             }
@@ -74,6 +75,13 @@ fn kubelet_at_fault(scene: &Scene, place: Located) -> Option<Located> {
     let PartId::Node(name) = &scene.parts.get(place.part).filter(|_| place.cell.is_none())?.id else { return None };
     let is_kubelet = |it: &Part| matches!(&it.id, PartId::Component { product, node } if product == "kubelet" && node == name);
     scene.parts.iter().position(|it| is_kubelet(it) && it.presence == Drawn::Seen).map(|part| Located { part, cell: None })
+}
+
+/// The card of a pod on the node at this place, if it is red. The victims of a node are amber.
+fn agent_at_fault(scene: &Scene, place: Located, pod: &ObjectRef) -> Option<Located> {
+    let is_node = matches!(scene.parts.get(place.part)?.id, PartId::Node(_)) && place.cell.is_none();
+    let is_agent = |it: &Part| it.parent == Some(place.part) && it.is_card() && it.health == Health::Broken && it.objects.contains(pod);
+    scene.parts.iter().position(is_agent).filter(|_| is_node).map(|part| Located { part, cell: None })
 }
 
 /// Whether a number with its middle at this point of the scene would cover a part of a band's heading.

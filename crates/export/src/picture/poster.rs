@@ -4,6 +4,7 @@ use porthole_base::i18n::{Lang, Phrase};
 use porthole_base::phrase;
 use porthole_diagnose::result::diagnosis::Diagnosis;
 use porthole_diagnose::result::finding::Severity;
+use porthole_diagnose::views::alike::rows;
 use porthole_diagnose::views::chain_steps::effect_groups;
 use porthole_layout::diagram::chips::group;
 use porthole_layout::diagram::level::Level;
@@ -70,6 +71,9 @@ impl Poster {
         let open = incident.and_then(|at| Some((at, diagnosis.incidents.get(at)?)));
         let headline = diagnosis.headline();
         let (verdict, severity) = open.map_or((&headline.title, headline.severity), |(_, it)| (&it.headline, Some(it.severity)));
+        // Incidents that fail alike share the first number, and so the title.
+        let alike = open.and_then(|(at, _)| rows(diagnosis).into_iter().find(|row| row.incidents.contains(&at))?.group);
+        let verdict = alike.as_ref().map_or(verdict, |group| &group.title);
         let mut context: Vec<&str> =
             [Some("Porthole"), name, time, severity.map(|it| words::severity(it).get(lang))].into_iter().flatten().collect();
         let subject = subject(&scene, name, lang).filter(|_| open.is_none() && diagnosis.leading_past_incident().is_none());
@@ -81,7 +85,9 @@ impl Poster {
             let findings = std::iter::once(incident.root).chain(effect_groups(diagnosis, at).filter_map(|it| Some(it.first()?.finding)));
             let titles = findings.filter_map(|at| diagnosis.findings.get(at)).map(|it| it.title.get(lang));
             let impact = incident.hit.first().map_or(words::HIT.get(lang), |it| it.get(lang));
-            texts.extend(titles.chain([impact]).take(steps.len()).map(str::to_owned));
+            let mut sentences: Vec<&str> = titles.chain([impact]).take(steps.len()).collect();
+            sentences.extend(incident.answer.short_impact.as_ref().map(|own| own.get(lang)).filter(|own| !sentences.contains(own)));
+            texts.extend(sentences.into_iter().map(str::to_owned));
         }
         let texts = texts.iter().map(|it| printable(&it.replace('`', ""), MAX_TEXT_CHARS)).collect();
         let health = match severity {

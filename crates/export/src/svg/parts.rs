@@ -13,6 +13,7 @@ use crate::svg::{band, card, chip, face, frame, gauge, head, overview, panel, se
 pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Svg {
     let painted = match &part.content {
         Content::Frame(own) => frame::frame(part, own, lang),
+        Content::Moment(texts) => track::moment(part, texts, lang),
         Content::Track(texts, stages) => track::track(part, texts, stages, lang),
         Content::Card(face, texts) => match face.format {
             Format::Card => face::card(scene, part, *face, texts, lang),
@@ -76,6 +77,7 @@ fn content_class(content: &Content) -> &'static str {
         Content::Band(_) => "dg-group dg-band",
         Content::Frame(_) => "dg-step-frame",
         Content::Track(..) => "dg-track",
+        Content::Moment(_) => "dg-moment",
         Content::Chip(_) => "dg-card dg-chip",
         Content::Callout(_) => "dg-callout",
         Content::Label(_) => "dg-label",

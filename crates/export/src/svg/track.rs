@@ -1,4 +1,4 @@
-//! Paints how far some pods got in their start.
+//! Paints the lines in the band below a diagram: how far some pods got in their start, or the moments of an incident.
 
 use porthole_base::i18n::Lang;
 use porthole_layout::diagram::chips::SMALL;
@@ -35,5 +35,22 @@ pub(super) fn track(part: &Part, texts: &Texts, stages: &[Passed], lang: Lang) -
             y + 4.2,
             fit(&caption_text(status, lang), area.right() - after, SMALL * HEAVY)
         ))
+    ]
+}
+
+/// Its time above its part of the line, and what happened below.
+pub(super) fn moment(part: &Part, texts: &Texts, lang: Lang) -> Svg {
+    let (area, middle) = (part.rect, part.rect.center());
+    let line = |class, y: f32, caption| text(class, middle.x, y, fit(&caption_text(caption, lang), area.w - 8.0, SMALL * HEAVY));
+    let dot = match part.health {
+        Health::Unknown => circle("dg-stage-open", middle.x, middle.y, 4.5),
+        health => icon::state(health, Drawn::Seen, middle.x, middle.y),
+    };
+    svg![
+        rect("dg-row", area, 5.0),
+        path("dg-time-line", format!("M{} {}h{}", n(area.x), n(middle.y), n(area.w))),
+        dot,
+        texts.details.first().map(|time| line("dg-remark", middle.y - 13.0, time)),
+        line("dg-detail", middle.y + 22.0, &texts.name)
     ]
 }

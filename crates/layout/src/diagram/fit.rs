@@ -7,7 +7,7 @@ use crate::geometry::{Point, Size};
 
 /// Space around the diagram, in which lines can run.
 pub(super) const MARGIN: f32 = 12.0;
-const GAP: f32 = 10.0;
+pub(super) const GAP: f32 = 10.0;
 /// If there is room, the gaps between bands grow to this, so that the label of a line fits.
 const MAX_GAP: f32 = 24.0;
 /// A wider room gets larger text instead of longer chips.

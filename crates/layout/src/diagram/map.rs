@@ -51,6 +51,7 @@ use crate::diagram::map::progress::Progress;
 use crate::diagram::map::selection::Selection;
 use crate::diagram::opening::is_live;
 use crate::diagram::overview::areas;
+use crate::diagram::when::Moments;
 use crate::diagram::wires::{Wire, connect};
 use crate::diagram::{Line, ghost, stacked};
 use crate::geometry::Size;
@@ -87,7 +88,7 @@ impl Map {
     pub(crate) fn of_namespace(report: &Ranked<'_>, mut all: Inventory, focus: &Focus<'_>, name: &str, is_whole: bool) -> Self {
         let own = all.positions(&|item| item.namespace == name && is_of_application(item));
         let title = if name.is_empty() {
-            phrase!("Applications", "应用")
+            phrase!("Namespace (name not shown)", "命名空间（未显示名称）")
         } else {
             phrase!("Namespace {name}", "命名空间 {name}", name = name)
         };
@@ -135,11 +136,18 @@ impl Map {
         members.extend(all.positions(&|item| item.card.rank.is_some() && item.layer == Layer::Application && !has_own_place(item)));
         let mut members = members.into_iter().collect();
         waits::add(&mut all, &mut members, report, focus, true);
-        Self::connected(all, focus, title, name, &own, members)
+        let wires = waits::to_scheduler(&all, &members, report).into_iter().collect();
+        Self { wires, ..Self::connected(all, focus, title, name, &own, members) }
     }
 
     /// The cards `own` of namespaces that call each other, as one application. Each card names its namespace.
-    pub(crate) fn across_namespaces(mut all: Inventory, focus: &Focus<'_>, names: &BTreeSet<&str>, own: &[usize]) -> Self {
+    pub(crate) fn across_namespaces(
+        report: &Ranked<'_>,
+        mut all: Inventory,
+        focus: &Focus<'_>,
+        names: &BTreeSet<&str>,
+        own: &[usize],
+    ) -> Self {
         let first = names.first().copied().unwrap_or_default();
         let own: Vec<usize> = own.iter().copied().filter(|at| all.items.get(*at).is_some_and(|item| is_of_application(item))).collect();
         let is_guest = |at: &usize| all.items.get(*at).is_some_and(|item| !item.card.symbol.is_workload());
@@ -149,6 +157,10 @@ impl Map {
                 (item.card, item.namespace) = (item.away_from_home(), first.to_owned());
             }
         }
+        members.extend(all.positions(&|item| item.card.rank.is_some() && item.layer == Layer::Application));
+        members.sort_unstable();
+        members.dedup();
+        waits::add(&mut all, &mut members, report, focus, true);
         known::call_webhook(&mut all, &mut members);
         let title = phrase!("Namespaces {names}", "命名空间 {names}", names = names.iter().copied().collect::<Vec<_>>().join(", "));
         Self::new(&all, focus, Part::band(group("namespaces", "connected"), words(title)), first, &own, &members)
@@ -248,7 +260,7 @@ impl Map {
         plans.get(level).filter(|plan| !plan.is_downwards && plan.cards.len() == self.selection.unfolded).map(|_| level)
     }
 
-    pub(crate) fn scene(mut self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
+    pub(crate) fn scene(mut self, report: &Ranked<'_>, focus: &Focus<'_>, when: Option<&Moments>, room: Size) -> Scene {
         let workloads = self.selection.items.iter().filter(|item| item.card.symbol.is_workload()).count();
         let is_workload = |at: usize| self.selection.items.get(at).is_some_and(|item| item.card.symbol.is_workload());
         if workloads > 1
@@ -260,12 +272,13 @@ impl Map {
         let (close, note) = (Line::close(focus.request), Line::note(report, focus));
         let absent = areas::services(ghost::card(focus).into_iter().collect());
         let progress = Progress::new(report, focus, self.selection.items.iter().map(|item| &**item));
+        let band = when.map_or(&progress as &dyn Band, |when| when);
         // The band says more than larger cards would.
-        let above_band = room_beside(room, &[(&absent, 1), (&progress, 1), (&self.others, 0), (&note, 0)]);
-        if progress.height(1, above_band.w) > 0.0 && self.best_whole_plan(above_band).is_some() {
+        let above_band = room_beside(room, &[(&absent, 1), (band, 1), (&self.others, 0), (&note, 0)]);
+        if band.height(1, above_band.w) > 0.0 && self.best_whole_plan(above_band).is_some() {
             self.max_height = above_band.h;
         }
-        let all: [&dyn Band; 6] = [&close, &self, &absent, &progress, &self.others, &note];
+        let all: [&dyn Band; 6] = [&close, &self, &absent, band, &self.others, &note];
         let mut scene = if focus.request.only_focus { stacked(&[&self], room) } else { stacked(&all, room) };
         connect(&mut scene, self.wires.clone());
         scene

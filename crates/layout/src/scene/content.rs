@@ -19,6 +19,8 @@ pub enum Content {
     Frame(Frame),
     /// How far some pods got in their start. Its detail is their STATUS.
     Track(Texts, Vec<Passed>),
+    /// A key moment of an incident. Its detail is its time.
+    Moment(Texts),
     /// A title above other parts, without a border.
     Section {
         title: Caption,
@@ -69,6 +71,7 @@ impl Content {
             | Self::Note(texts)
             | Self::Client(texts)
             | Self::Mark(texts)
+            | Self::Moment(texts)
             | Self::Track(texts, _) => Some(texts),
             Self::Band(heading) => heading.as_ref(),
             _ => None,
@@ -82,6 +85,7 @@ impl Content {
             | Self::Note(texts)
             | Self::Client(texts)
             | Self::Mark(texts)
+            | Self::Moment(texts)
             | Self::Track(texts, _) => Some(texts),
             Self::Band(heading) => heading.as_mut(),
             _ => None,

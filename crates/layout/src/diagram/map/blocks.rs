@@ -57,9 +57,12 @@ pub(super) fn blocks(items: &[&Item], columns: &[Column], arrows: &[&Arrow], is_
     blocks
 }
 
-/// Whether an arrow leads to a placeholder for what its card waits for. Such arrows of one frame are drawn as one.
+/// Whether an arrow leads to a placeholder for what its card waits for, or to a cause that it may need. Such arrows of one frame are drawn as one.
 pub(super) fn is_wait(items: &[&Item], arrow: &Arrow) -> bool {
-    items.get(arrow.to).is_some_and(|target| target.is_awaited && target.card.objects.is_empty())
+    let is_guess = arrow.health == Health::Unknown && !arrow.is_call && arrow.label.is_some();
+    items
+        .get(arrow.to)
+        .is_some_and(|target| target.is_awaited && target.card.objects.is_empty() || is_guess && target.card.symbol.is_workload())
 }
 
 impl Block {
@@ -81,6 +84,8 @@ impl Block {
         let has_rows = members.len() > MAX_CARDS || self.framing.as_ref().is_some_and(|framing| framing.presence != Drawn::Seen);
         let least = members.iter().filter(|item| head(item, width) != Head::Line).map(|item| item.least_width()).fold(0.0, f32::max);
         let least = if frame.is_some_and(|frame| frame.has_heading) { least.max(Head::MIN_TALL_WIDTH) } else { least };
+        // A frame must not cut the names of narrow cards.
+        let least = least.max(width.min(Head::MIN_TALL_WIDTH - 2.0 * pad));
         let w = (width.max(least + 2.0 * pad) * self.abreast as f32).ceil().min(max_width.floor());
         let card_width = column_width(w - 2.0 * pad, self.abreast, GAP);
         let (mut cards, mut y) = (Vec::new(), top);

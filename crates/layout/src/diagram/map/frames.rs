@@ -1,5 +1,6 @@
 //! Assigns cards to frames: one for each step of the open incident, and one for each other incident.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use porthole_base::i18n::Phrase;
@@ -8,10 +9,12 @@ use porthole_base::phrase;
 use porthole_diagnose::result::finding::Finding;
 use porthole_diagnose::views::chain_steps::effect_groups;
 
+use crate::diagram::chips::words;
 use crate::diagram::focus::Focus;
+use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::inventory::Inventory;
 use crate::health::Ranked;
-use crate::scene::{Drawn, Frame, FrameRole};
+use crate::scene::{Drawn, Frame, FrameRole, Health, Symbol};
 use crate::steps::{MAX_TRIED, steps};
 
 /// What the cards of a frame share.
@@ -49,6 +52,7 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
             }
         }
     }
+    join_possible_effects(all, report, focus);
     for other in &focus.others {
         let words = other.words.clone();
         let framing = Rc::new(Framing { letter: Some(other.letter), ..Framing::new(other.root, FrameRole::OtherIncident, words, None) });
@@ -58,6 +62,24 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
                 item.framing = Some(framing.clone());
             }
         }
+    }
+}
+
+/// A dotted arrow from each workload that possibly fails as a result to the cause, if the text shows no call.
+fn join_possible_effects(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) {
+    let is_workload = |at: &usize| all.items.get(*at).is_some_and(|item| item.card.symbol.is_workload());
+    let Some(cause) = focus.findings.first().and_then(|(root, _)| all.find(report, &root.subject)).filter(is_workload) else { return };
+    let possible = focus.findings.iter().filter(|(finding, _)| finding.is_possible_effect());
+    let mut callers: BTreeSet<usize> = possible.filter_map(|(finding, _)| all.find(report, &finding.subject)).filter(is_workload).collect();
+    let namespace = |at: usize| all.items.get(at).map(|item| &item.namespace);
+    let stores_data = all.items.get(cause).is_some_and(|item| matches!(item.card.symbol, Symbol::Database | Symbol::Queue));
+    callers.retain(|at| {
+        *at != cause && namespace(*at) == namespace(cause) && all.arrows.iter().all(|arrow| arrow.from != *at || !arrow.is_call)
+    });
+    for from in callers.into_iter().filter(|_| stores_data) {
+        let arrow = Arrow::known(from, cause, phrase!("may need it; the text shows no call", "可能依赖它；文本未显示调用"), None);
+        all.arrows
+            .push(Arrow { health: Health::Unknown, label: Some(words(phrase!("may need", "可能依赖"))), is_call: false, ..arrow });
     }
 }
 

@@ -21,7 +21,7 @@ pub(super) const TITLE_HEIGHT: f32 = 26.0;
 /// A downward map leaves this much beside its widest card for the arrows that pass.
 const TRACKS: f32 = 36.0;
 /// The widths of cards that are tried, so that their layers fit side by side.
-const WIDTHS: [f32; 10] = [300.0, 260.0, 236.0, 216.0, 200.0, Head::MIN_TALL_WIDTH, CUT_WIDTH, 160.0, 150.0, 136.0];
+const WIDTHS: [f32; 11] = [300.0, 260.0, 236.0, 216.0, 200.0, Head::MIN_TALL_WIDTH, CUT_WIDTH, 160.0, 150.0, 136.0, 124.0];
 /// A roomy card is at least this wide if there is room.
 const COMFORTABLE_WIDTH: f32 = 216.0;
 /// To save height, names are cut to this width.

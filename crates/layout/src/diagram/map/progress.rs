@@ -2,7 +2,6 @@
 
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::{phrase, text};
-use porthole_diagnose::views::moments::{adds_fact, of_open};
 use porthole_explain::incident::State;
 use porthole_explain::incident::stage::{Stage, failed_stage};
 use porthole_explain::incident::start::{sources, states};
@@ -44,10 +43,10 @@ pub(super) struct Progress {
 }
 
 impl Progress {
-    /// Empty unless the pods differ in how far they got. The strip of an incident's moments says more, so it takes its place.
+    /// Empty unless the pods differ in how far they got.
     pub(super) fn new<'a>(report: &Ranked<'_>, focus: &Focus<'_>, items: impl Iterator<Item = &'a Item>) -> Self {
         let mut progress = Self::default();
-        if focus.incident.is_none_or(|incident| adds_fact(&of_open(&report.cluster, &report.diagnosis, incident))) {
+        if focus.incident.is_none() {
             return progress;
         }
         let items: Vec<&Item> = items.filter(|item| !item.is_outside).take(MAX_WORKLOADS + 1).collect();

@@ -17,6 +17,7 @@ use crate::diagram::focus::Focus;
 use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::frames::Framing;
 use crate::diagram::map::inventory::{Inventory, Item};
+use crate::diagram::wires::Wire;
 use crate::health::Ranked;
 use crate::scene::{Drawn, FrameRole, Health, Symbol};
 
@@ -108,4 +109,20 @@ fn add_lost_node(all: &mut Inventory, members: &mut Vec<usize>, report: &Ranked<
         let purpose = phrase!("has pod {name} there", "它的 Pod {name} 在该节点上", name = pod.id.name);
         all.arrows.push(Arrow { is_call: false, ..Arrow::known(from, to, purpose, Some(PartId::Pod(pod.id.clone()))) });
     }
+}
+
+/// On the cluster level, a line from the first workload that waits for a node to the scheduler in the control plane.
+pub(super) fn to_scheduler(all: &Inventory, members: &[usize], report: &Ranked<'_>) -> Option<Wire> {
+    let items = members.iter().filter_map(|at| all.items.get(*at)).filter(|item| item.card.rank == Some(0));
+    for item in items {
+        for (id, finding) in item.card.alarms(report) {
+            let waits = report.cluster.pods.get(id).map_or_default(|pod| Wait::of(&report.cluster, pod, finding));
+            if let Some((wait, _)) = waits.into_iter().find(|(wait, _)| *wait == Wait::Scheduler) {
+                let label = Some(words(phrase!("waits for a node", "等待节点")));
+                let wire = Wire::new(&item.card.id, &PartId::Product(wait.product().to_owned()), Health::Unknown);
+                return Some(Wire { purpose: label.clone(), label, ..wire });
+            }
+        }
+    }
+    None
 }

@@ -40,6 +40,8 @@ pub(super) struct Tile {
     pub cards: Vec<ObjectCard>,
     /// Whether the cluster is small enough to draw them as cards instead of rows.
     pub has_room: bool,
+    /// Whether an incident is open that it has no part in. Its frame is then neutral, so that it never looks like an effect.
+    is_aside: bool,
     /// The number of further workloads, which are all healthy.
     counted: usize,
     /// The width at which no row is shortened.
@@ -116,8 +118,18 @@ pub(super) fn gather(
         let cards = members.iter().map(|(_, item)| &item.card);
         let heading = ObjectCard::group(group("namespace", name), title(name, is_partial), Symbol::Namespace, cards);
         let heading = ObjectCard { brief: None, ..heading };
-        let tile =
-            Tile { name: name.to_owned(), heading, cards: Vec::new(), has_room: false, counted: 0, row_width: 0.0, is_system, map: None };
+        let is_aside = focus.incident.is_some() && heading.rank.is_none();
+        let tile = Tile {
+            name: name.to_owned(),
+            heading,
+            cards: Vec::new(),
+            has_room: false,
+            counted: 0,
+            row_width: 0.0,
+            is_system,
+            is_aside,
+            map: None,
+        };
         tiles.push((tile, members));
     }
     tiles.sort_by_cached_key(|(tile, members)| {
@@ -173,7 +185,8 @@ fn finished_jobs(namespace: &str, jobs: &[&Item]) -> Option<ObjectCard> {
 impl Tile {
     /// Its heading above its workloads, which show their states themselves.
     pub(crate) fn frame(&self) -> Part {
-        ObjectCard { state: None, ..self.heading.clone() }.band()
+        let health = if self.is_aside && self.heading.is_faulty() { Health::Unknown } else { self.heading.health };
+        ObjectCard { state: None, health, ..self.heading.clone() }.band()
     }
 
     /// Its workloads as rows. A healthy one that is named after its namespace needs no second line.

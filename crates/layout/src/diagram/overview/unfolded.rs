@@ -25,6 +25,8 @@ const HEIGHTS: [f32; 7] = [72.0, 120.0, 146.0, 192.0, 260.0, 400.0, 2000.0];
 const ARROW: f32 = 14.0;
 /// More cards of connected namespaces stay in their tiles.
 const MAX_CONNECTED: usize = 24;
+/// The cards of an incident are larger.
+const MAX_AROUND_INCIDENT: usize = 14;
 const MAX_SHELF_ROWS: usize = 12;
 
 /// The map of the incident, or else of the namespaces that call each other. `None` if the incident has no application, so that the card
@@ -42,18 +44,27 @@ pub(super) fn map(report: &Ranked<'_>, inventory: &Inventory, owners: &[Option<&
         Some(item) => item.namespace.as_str(),
         None if focus.incident.is_none() => match opening::repaired_namespace(report, inventory) {
             Some(name) => name,
-            None => return connected(inventory, owners, focus),
+            None => return connected(report, inventory, owners, focus, None),
         },
         None => return None,
     };
+    if let Some(map) = connected(report, inventory, owners, focus, Some(name)) {
+        return Some(map);
+    }
     let own: Vec<usize> =
         (0..).zip(items()).filter(|(_, (item, owner))| item.namespace == name && owner.is_none()).map(|(at, _)| at).collect();
     let has_add_ons = items().any(|(item, owner)| item.namespace == name && owner.is_some() && item.card.count.all > 0);
     Some(Map::in_cluster(report, inventory.clone(), focus, tile::title(name, has_add_ons), name, &own).inside(middle()))
 }
 
-/// The largest group of namespaces whose applications call each other, if one map has room for them.
-fn connected(inventory: &Inventory, owners: &[Option<&Product>], focus: &Focus<'_>) -> Option<Map> {
+/// The namespaces whose applications call each other, if one map has room for them: those `around` an incident, or else the largest group.
+fn connected(
+    report: &Ranked<'_>,
+    inventory: &Inventory,
+    owners: &[Option<&Product>],
+    focus: &Focus<'_>,
+    around: Option<&str>,
+) -> Option<Map> {
     let application =
         |at: usize| inventory.items.get(at).filter(|item| owners.get(at).is_some_and(Option::is_none) && item.layer == Layer::Application);
     let namespace_of = |at: usize| application(at).filter(|item| item.card.presence == Drawn::Seen).map(|item| item.namespace.as_str());
@@ -65,10 +76,11 @@ fn connected(inventory: &Inventory, owners: &[Option<&Product>], focus: &Focus<'
             groups.push(joined);
         }
     }
-    let names = groups.into_iter().max_by_key(BTreeSet::len)?;
+    let names = groups.into_iter().filter(|group| around.is_none_or(|name| group.contains(name))).max_by_key(BTreeSet::len)?;
     let is_own = |at: &usize| application(*at).is_some_and(|item| names.contains(item.namespace.as_str()));
     let own: Vec<usize> = (0..inventory.items.len()).filter(is_own).collect();
-    (own.len() <= MAX_CONNECTED).then(|| Map::across_namespaces(inventory.clone(), focus, &names, &own).inside(middle()))
+    let most = if around.is_some() { MAX_AROUND_INCIDENT } else { MAX_CONNECTED };
+    (own.len() <= most).then(|| Map::across_namespaces(report, inventory.clone(), focus, &names, &own).inside(middle()))
 }
 
 /// The other namespaces as a band.
