@@ -1,9 +1,10 @@
-//! The strip with the key moments of an incident.
+//! The band with the key moments of an incident.
 
 use std::io::Read;
 use std::path::Path;
 
 use porthole_base::i18n::Phrase;
+use porthole_diagnose::views::ages;
 use porthole_diagnose::views::moments::of_open;
 use porthole_layout::diagram::when::times;
 use porthole_session::Session;
@@ -11,10 +12,13 @@ use porthole_session::report::Report;
 
 use crate::support::fixture::Cases;
 
-/// The time and the label of each moment in the strip that the page shows first.
+/// The time and the label of each moment of the first incident.
 fn key_moments(report: &Report) -> Vec<[Phrase; 2]> {
     let diagnosis = &report.diagnosis;
-    let open = diagnosis.incidents.first().map(|incident| of_open(&report.cluster, diagnosis, incident));
+    let open = diagnosis.incidents.first().map(|incident| {
+        let dated = of_open(&report.cluster, diagnosis, incident);
+        if dated.is_empty() { ages::moments(&report.cluster, diagnosis, incident) } else { dated }
+    });
     let moments = open.or_else(|| Some(diagnosis.leading_past_incident()?.1.recovery.moments.clone())).unwrap_or_default();
     times(&moments).into_iter().zip(moments).map(|(time, moment)| [time, moment.label]).collect()
 }
@@ -27,7 +31,7 @@ fn recording(name: &str) -> String {
 }
 
 /// `+ NAME` on a line of its own stands for a recording of the lab.
-fn strip(input: &str) -> Vec<String> {
+fn band(input: &str) -> Vec<String> {
     let text: String = input
         .split_inclusive('\n')
         .map(|line| line.strip_prefix("+ ").map_or_else(|| line.to_owned(), |name| recording(name.trim())))
@@ -41,7 +45,7 @@ fn strip(input: &str) -> Vec<String> {
 fn each_case_has_its_moments() {
     let mut wrong = Vec::new();
     for case in Cases::read("tests/diagrams/moments.txt").cases {
-        let found = strip(&case.input);
+        let found = band(&case.input);
         let expected: Vec<String> = case.expected.into_iter().filter(|line| line != "none").collect();
         if found != expected {
             wrong.push(format!("### {}\n#= {}", case.name, found.join("\n#= ")));

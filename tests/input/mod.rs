@@ -5,6 +5,7 @@ mod calls;
 mod collection;
 mod folders;
 mod formats;
+mod logged_calls;
 mod logs;
 pub mod mangled;
 mod narrow_tables;

@@ -79,9 +79,10 @@ fn kubelet_at_fault(scene: &Scene, place: Located) -> Option<Located> {
 
 /// The card of a pod on the node at this place, if it is red. The victims of a node are amber.
 fn agent_at_fault(scene: &Scene, place: Located, pod: &ObjectRef) -> Option<Located> {
-    let is_node = matches!(scene.parts.get(place.part)?.id, PartId::Node(_)) && place.cell.is_none();
-    let is_agent = |it: &Part| it.parent == Some(place.part) && it.is_card() && it.health == Health::Broken && it.objects.contains(pod);
-    scene.parts.iter().position(is_agent).filter(|_| is_node).map(|part| Located { part, cell: None })
+    let PartId::Node(name) = &scene.parts.get(place.part).filter(|_| place.cell.is_none())?.id else { return None };
+    let is_on_node = |it: &Part| matches!(&it.id, PartId::Component { node, .. } if node == name) || it.is(pod);
+    let is_agent = |it: &Part| is_on_node(it) && it.health == Health::Broken && it.objects.contains(pod);
+    scene.parts.iter().position(is_agent).map(|part| Located { part, cell: None })
 }
 
 /// Whether a number with its middle at this point of the scene would cover a part of a band's heading.

@@ -176,6 +176,9 @@ impl Builder<'_, '_> {
     /// Whether a finding says that the reference fails. Applications often name optional Services that are not installed.
     fn is_finding(&self, reference: &Reference, from: usize) -> bool {
         let Some(holder) = self.all.items.get(from) else { return false };
+        if reference.relation == Relation::Connects && self.is_logged_failure(reference) {
+            return true;
+        }
         if reference.broken().is_none() && reference.state != State::NotPasted {
             return self.is_suspect(reference, &holder.card.objects);
         }
@@ -196,6 +199,12 @@ impl Builder<'_, '_> {
         alarms.any(|it| {
             is_needed || is_unproduced || it.objects().any(|id| *id == reference.wanted) || it.evidence.iter().any(|it| is_quoted(it.span))
         }) || self.is_suspect(reference, &holder.card.objects)
+    }
+
+    /// Whether the only line that shows a call is the one that the cause quotes, and that line is about a failed call.
+    fn is_logged_failure(&self, reference: &Reference) -> bool {
+        let Some((root, Some(place))) = self.focus.findings.first() else { return false };
+        place.target.is_some() && root.log_line() == Some(reference.field.span)
     }
 
     /// Whether an incident about a workload's configuration or storage must mean this reference, because the workload has no other of its kind.

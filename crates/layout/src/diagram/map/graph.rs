@@ -21,11 +21,13 @@ pub(super) const TITLE_HEIGHT: f32 = 26.0;
 /// A downward map leaves this much beside its widest card for the arrows that pass.
 const TRACKS: f32 = 36.0;
 /// The widths of cards that are tried, so that their layers fit side by side.
-const WIDTHS: [f32; 11] = [300.0, 260.0, 236.0, 216.0, 200.0, Head::MIN_TALL_WIDTH, CUT_WIDTH, 160.0, 150.0, 136.0, 124.0];
+const WIDTHS: [f32; 10] = [300.0, 260.0, 236.0, 216.0, 200.0, Head::MIN_TALL_WIDTH, CUT_WIDTH, 160.0, 150.0, NARROW_WIDTH];
 /// A roomy card is at least this wide if there is room.
 const COMFORTABLE_WIDTH: f32 = 216.0;
 /// To save height, names are cut to this width.
 const CUT_WIDTH: f32 = 172.0;
+/// The narrowest cards also get narrow gaps, so that six layers fit on a laptop.
+const NARROW_WIDTH: f32 = 136.0;
 /// Two cards of this width fit side by side on a phone.
 const MIN_DOWNWARD_WIDTH: f32 = 146.0;
 /// A higher column of large cards continues beside itself.
@@ -188,6 +190,7 @@ impl<'a> Graph<'a> {
                 Style::Small => (26.0, 40.0),
                 Style::Roomy if card_width > Head::MIN_TALL_WIDTH && self.has_calls() => (56.0, 130.0),
                 _ if self.arrows.is_empty() => (36.0, 50.0),
+                _ if card_width <= NARROW_WIDTH => (24.0, 100.0),
                 _ => (36.0, 100.0),
             };
             let spacing = Spacing { width: self.width, within, between, apart: gap, frame: (pad, pad), title: 0.0, height };
@@ -257,10 +260,17 @@ impl<'a> Graph<'a> {
             if from.frame.is_some() && shared.is_none() {
                 lead_to_card(points.iter_mut(), from.rect, is_downwards);
             }
-            if to.frame.is_some() {
+            // The text does not show which card of a frame is needed.
+            let needed = to.frame.and_then(|at| frames.get(at)).filter(has_heading).filter(|_| is_wait(&self.items, arrow));
+            if to.frame.is_some() && needed.is_none() {
                 lead_to_card(points.iter_mut().rev(), to.rect, is_downwards);
             }
-            lines.push(Line { arrow: *index, from: shared.map_or(&item.card.id, |(frame, _)| &frame.id).clone(), points });
+            lines.push(Line {
+                arrow: *index,
+                from: shared.map_or(&item.card.id, |(frame, _)| &frame.id).clone(),
+                to: needed.map(|(frame, _)| frame.id.clone()),
+                points,
+            });
         }
         let titles = self.titles(blocks, &drawing.cards, is_downwards);
         Placed { size: drawing.size, cards, frames, lines, titles, is_downwards, is_cramped: is_downwards }

@@ -70,7 +70,7 @@ pub(in crate::diagram) fn draw_plan(canvas: &mut Canvas, parents: (usize, Option
         let Some(to) = selection.items.get(arrow.to) else { continue };
         canvas.connect(Edge {
             from: line.from.clone(),
-            to: to.card.id.clone(),
+            to: line.to.as_ref().unwrap_or(&to.card.id).clone(),
             points: line.points.iter().map(|it| it.shifted(by)).collect(),
             health: arrow.health,
             label: arrow.label.clone(),

@@ -83,6 +83,8 @@ pub(in crate::diagram) struct Line {
     pub arrow: usize,
     /// Its card, or the frame of several cards that share it.
     pub from: PartId,
+    /// The frame at which it ends, if not at its card.
+    pub to: Option<PartId>,
     pub points: Vec<Point>,
 }
 

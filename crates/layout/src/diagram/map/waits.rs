@@ -103,7 +103,14 @@ fn add_lost_node(all: &mut Inventory, members: &mut Vec<usize>, report: &Ranked<
         workload.card.objects.retain(|id| *id != pod.id);
         (workload.card.health, workload.card.brief, workload.framing) = (Health::Look, None, None);
         let is_down = workload.card.count.ready == 0;
-        workload.card.state = is_down.then(|| words(phrase!("Down", "不可用")));
+        let is_younger = |other: &&Pod| other.printed_age_secs().zip(pod.printed_age_secs()).is_some_and(|(own, lost)| own < lost);
+        let others = workload.card.objects.iter().filter_map(|id| report.cluster.pods.get(id));
+        let is_replaced = others.filter(is_younger).any(|other| report.cluster.is_serving(other) == Some(true));
+        workload.card.state = match (is_down, is_replaced) {
+            (true, _) => Some(words(phrase!("Down", "不可用"))),
+            (false, true) => Some(words(phrase!("Has a newer pod", "已有较新的 Pod"))),
+            (false, false) => None,
+        };
         let to = all.add(row);
         members.push(to);
         let purpose = phrase!("has pod {name} there", "它的 Pod {name} 在该节点上", name = pod.id.name);
