@@ -9,8 +9,9 @@ use crate::support::read;
 
 #[test]
 fn each_log_shows_its_calls_and_no_others() {
-    let mut cases = Cases::read("tests/input/calls/logged.txt").cases.into_iter();
-    let lists = cases.next().unwrap().paste();
+    let file = Cases::read("tests/input/calls/logged.txt");
+    let (first, cases) = file.cases.split_first().unwrap();
+    let lists = first.paste();
     for case in cases {
         let report = read(format!("{lists}{}", case.paste()));
         let mut found: Vec<String> =

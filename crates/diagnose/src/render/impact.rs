@@ -138,7 +138,9 @@ fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&Ob
     let pod = workload.pods.first()?;
     let role = pod.component.as_ref()?.role;
     let has_own_rules = role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy);
-    if has_own_rules && !is_unsaid || !workload.ready(down).is_empty() {
+    // An agent serves only its own node, so the others do not replace it.
+    let is_agent = matches!(role, Role::Cni | Role::KubeProxy);
+    if has_own_rules && !is_unsaid || !is_agent && !workload.ready(down).is_empty() {
         return None;
     }
     cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref())?;
@@ -146,7 +148,7 @@ fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&Ob
     // A pod that is none of the known parts of a product has the product's record. The product is not down while another part runs.
     let is_same = |own: &Record| own.id == record.id || record.parts.iter().any(|part| part.id == own.id);
     let replaces_it = |other: &Pod| !down.contains(&&other.id) && cluster.record_of(&other.id).is_some_and(is_same);
-    if cluster.pods_of(role).any(replaces_it) {
+    if !is_agent && cluster.pods_of(role).any(replaces_it) {
         return None;
     }
     Some(phrase!("Without {name}: {loss}", "{name} 不可用时：{loss}", name = record.name, loss = record.without.phrase()))

@@ -86,7 +86,8 @@ impl Poster {
             let titles = findings.filter_map(|at| diagnosis.findings.get(at)).map(|it| it.title.get(lang));
             let impact = incident.hit.first().map_or(words::HIT.get(lang), |it| it.get(lang));
             let mut sentences: Vec<&str> = titles.chain([impact]).take(steps.len()).collect();
-            sentences.extend(incident.answer.short_impact.as_ref().map(|own| own.get(lang)).filter(|own| !sentences.contains(own)));
+            let extent = incident.answer.short_impact.as_ref().or(incident.still_works.first());
+            sentences.extend(extent.map(|own| own.get(lang)).filter(|own| !sentences.contains(own)));
             texts.extend(sentences.into_iter().map(str::to_owned));
         }
         let texts = texts.iter().map(|it| printable(&it.replace('`', ""), MAX_TEXT_CHARS)).collect();

@@ -15,7 +15,7 @@ pub(super) fn card(focus: &Focus<'_>) -> Option<ObjectCard> {
     let part = root.absent_part()?;
     let mut card = ObjectCard::new(group("missing", part), words(article_for(part)?.name.phrase()), Symbol::of_product(part));
     (card.health, card.presence, card.rank) = (Health::Broken, Drawn::Absent, Some(0));
-    (card.state, card.brief) = (Some(words(phrase!("absent from the list of pods", "Pod 列表中没有它"))), root.root_brief().cloned());
+    (card.state, card.brief) = (Some(words(phrase!("not in the pod list", "Pod 列表中没有它"))), root.root_brief().cloned());
     card.objects.push(ObjectRef::cluster());
     Some(card)
 }
