@@ -57,7 +57,10 @@ fn completed_and_healthy_pods_are_not_affected() {
         seed-28364-x7x2k       0/1     Completed          0             40m\n\
         web-7d4b9c6f5d-2x4kz   1/1     Running            0             40m\n\
         web-7d4b9c6f5d-9q8wz   1/1     Running            0             40m\n";
-    assert_eq!(impact(text)[..2], [vec![], vec!["The other 2 listed pods are ready."]]);
+    assert_eq!(
+        impact(text)[..2],
+        [vec!["shop/cart is down: its only listed pod is not ready."], vec!["The other 2 listed pods are ready."]]
+    );
 }
 
 #[test]

@@ -122,7 +122,7 @@ fn incidents_in_several_namespaces_open_on_the_cluster() {
 fn the_impact_of_a_stopped_add_on_is_that_of_its_record() {
     let report = with_crashes(&["external-dns"]);
     let hit = &report.diagnosis.incidents[0].hit;
-    assert!(hit.iter().any(|sentence| sentence.en.starts_with("Without ExternalDNS: ")), "{hit:?}");
+    assert!(hit.iter().any(|sentence| sentence.en.contains("changed addresses are not published")), "{hit:?}");
 }
 
 #[test]

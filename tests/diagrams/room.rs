@@ -44,7 +44,7 @@ fn unequal_cards(scene: &Scene) -> Option<String> {
         let has_callout = scene.parts.iter().any(|part| matches!(part.content, Content::Callout(_)) && card.rect.contains(part.rect));
         let is_on_map = scene.parts.iter().any(|part| {
             part.is_band()
-                && matches!(&part.id, PartId::Group { by, .. } if by == "namespace" || by == "product")
+                && matches!(&part.id, PartId::Group { by, name } if by == "namespace" || by == "product" || name == "connected")
                 && part.rect.contains(card.rect)
         });
         card.parent.is_some() && !is_on_map && !has_callout && card.reason().is_none()

@@ -13,7 +13,7 @@ fn each_log_shows_its_calls_and_no_others() {
     let (first, cases) = file.cases.split_first().unwrap();
     let lists = first.paste();
     for case in cases {
-        let report = read(format!("{lists}{}", case.paste()));
+        let report = read(format!("{lists}\n{}", case.paste()));
         let mut found: Vec<String> =
             calls(&report.cluster).iter().map(|(from, to, _)| format!("{} {}", from.workload().1, to.name)).collect();
         if found.is_empty() {

@@ -2,6 +2,7 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::order::SharedSort;
+use porthole_base::sentences::sentences;
 use porthole_base::text;
 use porthole_diagnose::result::finding::Confidence;
 use porthole_diagnose::result::incident::Incident;
@@ -123,8 +124,9 @@ fn step(class: &'static str, numbers: &[usize], line: Html) -> Html {
     }
 }
 
-/// A long sentence without the details after its colon.
-fn first_clause(sentence: &str) -> &str {
+/// A long text without its further sentences, and without the details after a colon.
+fn first_clause(text: &str) -> &str {
+    let sentence = if columns(text) > TWO_LINES { sentences(text).first().copied().unwrap_or(text) } else { text };
     let (lead, _) = split_title(sentence);
     lead.trim_end().strip_suffix([':', '：']).unwrap_or_else(|| sentence.trim_end_matches(['.', '。']))
 }

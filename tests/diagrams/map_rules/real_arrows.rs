@@ -39,6 +39,12 @@ fn is_real(report: &Report, scene: &Scene, edge: &Edge) -> bool {
             let mut pods = inside.flat_map(|part| &part.objects).filter_map(|id| report.cluster.pods.get(id));
             wait == Wait::Registry || pods.any(|pod| pod.is_ready() != Some(true))
         }
+        (_, PartId::Product(product)) if product == Wait::Scheduler.product() && is_card(from) && !from.objects.is_empty() => {
+            from.objects.iter().filter_map(|id| report.cluster.pods.get(id)).any(|pod| pod.node_name().is_none())
+        }
+        _ if matches!(&edge.label, Some(Caption::Words(words)) if words.en == "may need") => {
+            edge.health == Health::Unknown && report.diagnosis.findings.iter().any(Finding::is_possible_effect)
+        }
         _ if !is_card(from) && !is_card(to) => true,
         // A Service leads to its namesake, or to the pods of its endpoints.
         _ if edge.purpose == Some(Caption::JoinedByName) => {

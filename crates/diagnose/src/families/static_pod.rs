@@ -111,6 +111,8 @@ fn finding(input: &Input<'_>, pod: &Pod, severity: Severity, node: &str, impact:
 fn title(name: &str, node: &str, state: &str, count: u64) -> Wording {
     if count > 0 && state == "Running" {
         say!(not_ready_restarts, name, node, count = thousands(count))
+    } else if count > 0 && state.starts_with("CreateContainer") {
+        say!(cannot_restart, name, node, state)
     } else if count > 0 {
         say!(restarts, name, node, state, count = thousands(count))
     } else if state == "Running" {

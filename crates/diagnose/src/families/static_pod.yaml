@@ -2,6 +2,7 @@ brief:
   title: [Not ready, 未就绪]
   not_ready: [Not ready, 未就绪]
   restarts: [Keeps crashing, 反复崩溃]
+  cannot_restart: [Cannot start, 无法启动]
   running_but_not: [Not ready, 未就绪]
 en:
   why_log_says: 'Its log says: "{said}".'
@@ -15,6 +16,7 @@ en:
   shows_same_log: the same log from the node, if kubectl cannot fetch it
   not_ready_restarts: '{name} on {node} is not ready, {count} ‹restart|restarts›'
   restarts: '{name} on {node}: {state}, {count} ‹restart|restarts›'
+  cannot_restart: '{name} on {node} cannot start: {state}'
   running_but_not: '{name} on {node} is running but not ready'
   not_ready: '{name} on {node} is not ready: {state}'
   why_container_probably_months: The container has probably been failing for months, although the pod is only {days} ‹day|days› old.
@@ -32,6 +34,7 @@ zh:
   shows_same_log: 如果 kubectl 取不到日志，可在节点上查看
   not_ready_restarts: '{node} 上的 {name} 未就绪，已重启 {count} 次'
   restarts: '{node} 上的 {name}：{state}，已重启 {count} 次'
+  cannot_restart: '{node} 上的 {name} 无法启动：{state}'
   running_but_not: '{node} 上的 {name} 正在运行但未就绪'
   not_ready: '{node} 上的 {name} 未就绪：{state}'
   why_container_probably_months: 容器很可能已持续失败数月，而 Pod 只创建了 {days} 天。

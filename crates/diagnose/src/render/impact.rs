@@ -24,6 +24,9 @@ use crate::result::finding::{Finding, Severity};
 /// How many workloads and Services are named.
 const MAX_NAMED: usize = 3;
 
+/// A shorter table may be the result of `grep`.
+const MIN_WHOLE_TABLE: usize = 4;
+
 /// Maximum number of affected callers and routes that an incident lists.
 const MAX_AFFECTED: usize = 60;
 
@@ -143,24 +146,34 @@ fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&Ob
     if has_own_rules && !is_unsaid || !is_agent && !workload.ready(down).is_empty() {
         return None;
     }
-    cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref())?;
-    let record = cluster.record_of(&pod.id)?;
+    let record = cluster.record_of(&pod.id).filter(|_| is_in_whole_list(cluster, pod))?;
     // A pod that is none of the known parts of a product has the product's record. The product is not down while another part runs.
     let is_same = |own: &Record| own.id == record.id || record.parts.iter().any(|part| part.id == own.id);
     let replaces_it = |other: &Pod| !down.contains(&&other.id) && cluster.record_of(&other.id).is_some_and(is_same);
     if !is_agent && cluster.pods_of(role).any(replaces_it) {
         return None;
     }
-    Some(phrase!("Without {name}: {loss}", "{name} 不可用时：{loss}", name = record.name, loss = record.without.phrase()))
+    // The headline of an incident about one workload has named it.
+    if is_unsaid {
+        return Some(record.without.phrase());
+    }
+    Some(phrase!("{name} is down. {loss}", "{name} 不可用。{loss}", name = record.name, loss = record.without.phrase()))
+}
+
+/// Whether the text would show the other replicas of a pod. A table without its command and its namespace counts if it is not short.
+fn is_in_whole_list(cluster: &Cluster, pod: &Pod) -> bool {
+    let is_long_table = pod.id.namespace.is_none() && pod.printed_age_secs().is_some() && cluster.pods.len() >= MIN_WHOLE_TABLE;
+    is_long_table || cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some()
 }
 
 /// A workload is down with its only pod, if a whole list shows that it has no other.
 fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phrase> {
     let [pod] = workload.pods.as_slice() else { return None };
     let is_replica = matches!(WorkloadId::around(pod).kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
-    let is_listed = cluster.pods.len() > 1 && cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some();
-    (is_replica && is_listed && pod.is_ready() == Some(false))
-        .then(|| phrase!("{name} is down: its only pod is not ready.", "{name} 不可用：它唯一的 Pod 未就绪。", name = &workload.name))
+    let is_listed = cluster.pods.len() > 1 && is_in_whole_list(cluster, pod);
+    (is_replica && is_listed && pod.is_ready() == Some(false)).then(|| {
+        phrase!("{name} is down: its only listed pod is not ready.", "{name} 不可用：列表中它唯一的 Pod 未就绪。", name = &workload.name)
+    })
 }
 
 /// Pods that were never created are in no list, so only their controller shows the loss.

@@ -26,13 +26,17 @@ pub fn moments(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) ->
     failing.order_by_key(|pod| (pod.printed_age_secs(), &pod.id));
     failing.dedup_by_key(|pod| &pod.id);
     let Some((youngest, age)) = failing.first().and_then(|pod| Some((*pod, pod.printed_age_secs()?))) else { return Vec::new() };
-    // After a further paste, the ages count from different times.
-    if !cluster.history.earlier.is_empty() {
+    // After a further paste, the ages count from different times. The ages of victims do not date a cause that is missing.
+    let is_missing = diagnosis
+        .findings
+        .get(incident.root)
+        .is_some_and(|root| root.subject.kind == Kind::Pod && !cluster.pods.contains_key(&root.subject));
+    if !cluster.history.earlier.is_empty() || is_missing {
         return Vec::new();
     }
     let neighbours = cluster.pods_starting(youngest.id.namespace.as_deref(), "").take(MAX_PODS);
     let is_older = |older: &i64| *older >= age.saturating_mul(MIN_AGE_RATIO) && older - age >= MIN_GAP_SECS;
-    let older = neighbours.filter(|pod| !pod.is_over()).filter_map(Pod::printed_age_secs).filter(is_older);
+    let older = neighbours.filter(|pod| !pod.is_over() && pod.is_ready() == Some(true)).filter_map(Pod::printed_age_secs).filter(is_older);
     let Some(before) = older.min() else { return Vec::new() };
 
     let new: Vec<&&Pod> = failing.iter().filter(|pod| !pod.printed_age_secs().is_some_and(|own| is_older(&own))).collect();

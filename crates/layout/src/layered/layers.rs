@@ -109,7 +109,13 @@ impl Layering {
         let column = self.columns[self.singles.iter().copied().find(is_crowded)?];
         let layers = self.layers_of(|own| own == column);
         let mut wider = self.clone();
-        for layer in wider.of_node.iter_mut().filter(|layer| **layer >= layers.end) {
+        // The new layer comes first if no edge would then have to pass it.
+        let is_entered =
+            (0..sizes.len()).any(|node| self.columns[node] >= column && self.before[node].iter().any(|from| self.columns[*from] < column));
+        let is_left =
+            (0..sizes.len()).any(|node| self.columns[node] > column && self.before[node].iter().any(|from| self.columns[*from] == column));
+        let place = if is_left && !is_entered { layers.start } else { layers.end };
+        for layer in wider.of_node.iter_mut().filter(|layer| **layer >= place) {
             *layer += 1;
         }
         wider.share_among(column, layers.start..layers.end + 1, sizes, spacing.within);

@@ -151,7 +151,9 @@ fn by_pod_name(name: &str) -> (Option<&'static Kind>, &str) {
 pub fn scheduled_run(job: &str) -> Option<(&str, u64)> {
     let (task, number) =
         split_last_part(job).filter(|(_, number)| number.len() >= MIN_RUN_DIGITS && number.starts_with(['1', '2', '3']))?;
-    Some((task, number.parse().ok()?))
+    // Helm names a release after the current second. Older controllers used the second too, but always a whole minute.
+    let is_any_second = |run: &u64| (1_000_000_000..2_000_000_000).contains(run) && !run.is_multiple_of(60);
+    Some((task, number.parse().ok().filter(|run| !is_any_second(run))?))
 }
 
 fn adds_only_random_end(kind: &Kind) -> bool {

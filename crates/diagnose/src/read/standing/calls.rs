@@ -51,9 +51,19 @@ pub(crate) fn targets<'a>(cluster: &'a Cluster, message: &Message<'_>) -> Vec<&'
         None if Address::all_in(statement.text).next().is_some() || calls(message, Site::Dns) => Vec::new(),
         None => {
             let by_product = services_of_product(cluster, caller, statement.text);
-            if by_product.is_empty() { references.flat_map(|it| it.targets.iter()).collect() } else { by_product }
+            if !by_product.is_empty() {
+                return by_product;
+            }
+            let all: Vec<&ObjectRef> = references.flat_map(|it| it.targets.iter()).collect();
+            let named =
+                all.iter().find(|id| statement.text.split_once("onnect to ").is_some_and(|(_, rest)| begins_with_name(rest, &id.name)));
+            named.map_or_else(|| all.clone(), |id| vec![*id])
         }
     }
+}
+
+fn begins_with_name(text: &str, name: &str) -> bool {
+    text.split(|c: char| !c.is_alphanumeric() && c != '-').next().is_some_and(|word| word.eq_ignore_ascii_case(name))
 }
 
 /// The Services beside a pod whose image an error names, as the class `redis.exceptions.AuthenticationError` does.

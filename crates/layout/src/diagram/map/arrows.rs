@@ -6,7 +6,6 @@ use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
-use porthole_base::strings::contains_word;
 use porthole_diagnose::result::finding::Severity;
 use porthole_model::graph::{Break, Reference, Relation, State};
 use porthole_model::object_ref::ObjectRef;
@@ -177,9 +176,6 @@ impl Builder<'_, '_> {
     /// Whether a finding says that the reference fails. Applications often name optional Services that are not installed.
     fn is_finding(&self, reference: &Reference, from: usize) -> bool {
         let Some(holder) = self.all.items.get(from) else { return false };
-        if reference.relation == Relation::Connects && self.is_logged_failure(reference, &holder.card.objects) {
-            return true;
-        }
         if reference.broken().is_none() && reference.state != State::NotPasted {
             return self.is_suspect(reference, &holder.card.objects);
         }
@@ -200,16 +196,6 @@ impl Builder<'_, '_> {
         alarms.any(|it| {
             is_needed || is_unproduced || it.objects().any(|id| *id == reference.wanted) || it.evidence.iter().any(|it| is_quoted(it.span))
         }) || self.is_suspect(reference, &holder.card.objects)
-    }
-
-    /// Whether the cause is a failed call of these objects, and its line names the target.
-    fn is_logged_failure(&self, reference: &Reference, holder: &[ObjectRef]) -> bool {
-        let Some((root, Some(place))) = self.focus.findings.first() else { return false };
-        if place.target.is_none() || root.call().is_some() || !holder.contains(&root.subject) {
-            return false;
-        }
-        let quoted = self.report.cluster.logs.iter().find(|fact| [Some(fact.span), Some(fact.last_span)].contains(&root.log_line()));
-        quoted.is_some_and(|fact| contains_word(&fact.message, &reference.wanted.name))
     }
 
     /// Whether an incident about a workload's configuration or storage must mean this reference, because the workload has no other of its kind.

@@ -13,6 +13,9 @@ use crate::geometry::{Point, Rect};
 use crate::health::Readiness;
 use crate::scene::{Caption, Content, Edge, Health, Part};
 
+/// A narrower frame has no room for its heading and the chip of its folded cards.
+const MIN_FRAME_WITH_CHIP: f32 = 640.0;
+
 /// How many pods of these cards are ready, or else how many workloads they are.
 pub(super) fn summary<'a>(items: impl Iterator<Item = &'a Item> + Clone) -> Option<Caption> {
     let count =
@@ -31,7 +34,7 @@ pub(super) fn draw(selection: &Selection, plan: &Plan, heading: &Part, around: O
     let band = canvas.add(outer, frame, heading.clone());
     draw_plan(&mut canvas, (band, outer), selection, plan, by);
     let rest = selection.items.get(plan.cards.len()..).unwrap_or_default();
-    let after = plan.cards.iter().map(|card| card.rect.x).filter(|x| *x >= frame.right()).reduce(f32::min);
+    let after = plan.cards.iter().map(|card| card.rect.x).filter(|x| *x >= frame.right() && frame.w < MIN_FRAME_WITH_CHIP).reduce(f32::min);
     if !rest.is_empty() {
         let (n, id, cards) = (rest.len(), group("workloads", &selection.namespace), rest.iter().map(|item| &item.card));
         let more = if selection.has_only_faults && !rest.iter().any(|item| item.card.matters()) {

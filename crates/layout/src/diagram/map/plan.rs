@@ -92,7 +92,9 @@ pub(in crate::diagram) struct Line {
 pub(super) fn plans(selection: &Selection, most: usize, width: f32) -> Vec<Plan> {
     let all = selection.unfolded.min(most);
     let mut counts = COUNTS.to_vec();
+    let faulty = selection.items.iter().rposition(|item| item.card.matters()).map_or(0, |last| last + 1);
     counts.extend([selection.essential, selection.essential / 2]);
+    counts.extend(selection.is_crowded.then_some(faulty));
     counts.retain(|it| (1..all).contains(it));
     counts.sort_unstable();
     counts.dedup();
@@ -105,6 +107,9 @@ pub(super) fn plans(selection: &Selection, most: usize, width: f32) -> Vec<Plan>
             continue;
         }
         let plan = Plan::new(selection, count, style, width);
+        if selection.is_crowded && count > faulty && plan.is_cramped && !plan.is_downwards && !kept.is_empty() {
+            continue;
+        }
         kept.retain(|it| it.height() < plan.height());
         kept.push(plan);
     }

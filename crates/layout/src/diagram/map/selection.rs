@@ -13,12 +13,14 @@ use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::diagram::map::shared::Shared;
 use crate::diagram::map::{MAX_OPENED, names};
-use crate::scene::{Drawn, Health, Symbol};
+use crate::scene::{Caption, Drawn, Health, Symbol};
 
 /// This many victims with a shared target become a group.
 const MIN_WITH_TARGET: usize = 4;
 /// Without a shared target, this many do.
 const MIN_WITHOUT_TARGET: usize = 7;
+
+const MAX_UNCROWDED: usize = 14;
 
 /// The cards of a map, the most important first, and the arrows between them.
 pub(in crate::diagram) struct Selection {
@@ -32,6 +34,8 @@ pub(in crate::diagram) struct Selection {
     pub has_only_faults: bool,
     /// Whether its columns have titles. A tile of the cluster level has no room for them.
     pub has_titles: bool,
+    /// Whether many cards surround an incident. Healthy ones are then folded before any name is cut.
+    pub is_crowded: bool,
 }
 
 impl Selection {
@@ -57,9 +61,16 @@ impl Selection {
             unfolded: 0,
             has_only_faults: focus.shows_only_faults(),
             has_titles: false,
+            is_crowded: false,
         };
         if focus.incident.is_some() && !focus.is_opened(&group("victims", namespace)) {
             selection.group_victims(focus);
+        }
+        selection.is_crowded = selection.items.len() > MAX_UNCROWDED && selection.items.iter().any(|item| item.card.rank.is_some());
+        if selection.is_crowded {
+            // The usual connections between healthy workloads would decide the layout, and say nothing about the incident.
+            let matters = |at: usize| selection.items.get(at).is_some_and(|item| item.card.matters());
+            selection.arrows.retain(|arrow| !matches!(arrow.purpose, Caption::Words(_)) || matters(arrow.from) || matters(arrow.to));
         }
         selection.sort();
         selection.fold(focus.is_opened(&group("workloads", namespace)));
