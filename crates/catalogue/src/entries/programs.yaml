@@ -459,6 +459,7 @@
 - id: connection-not-made
   source: unconfirmed
   severity: warning
+  call_label: [cannot connect, 无法连接]
   site: [pod]
   role: wrapper
   speakers: [pod, controller, tool, installer]

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use porthole_base::phrase;
 use porthole_base::span::Span;
+use porthole_base::strings::contains_word;
 use porthole_base::strings::truncate;
-use porthole_catalogue::schema::Speaker;
+use porthole_catalogue::schema::{self, Speaker};
 use porthole_model::identity::{Basis, WorkloadId};
 use porthole_model::query::pods::pod_reason;
 
@@ -112,6 +113,13 @@ fn call(input: &Input<'_>, candidate: &Candidate, message: &Message<'_>) -> Opti
         possible.retain(|service| logging.contains(service));
     }
     let [to] = *possible.as_slice() else { return None };
+    // "Cannot connect to the database" need not mean the only call that the text shows.
+    let text = message.statement.text;
+    let is_named = || input.graph.named_in(input, from.namespace.as_deref(), text).is_some() || contains_word(text, &to.name);
+    let entry = chain.cause().entry;
+    if entry.role() == schema::Role::Wrapper && entry.site().len() == 1 && !is_named() {
+        return None;
+    }
     Some(Call { from, to: to.clone(), label, is_callee_at_fault: chain.has_tag(Tag::CalleeState) })
 }
 

@@ -32,7 +32,7 @@ pub fn when_band() -> PartId {
 
 pub(super) struct Moments {
     subject: ObjectRef,
-    moments: Vec<KeyMoment>,
+    all: Vec<KeyMoment>,
     colour_of_cause: Health,
 }
 
@@ -51,7 +51,7 @@ impl Moments {
             let (note, past) = diagnosis.leading_past_incident()?;
             (&note.subject, past.recovery.moments.clone())
         };
-        adds_fact(&moments).then(|| Self { subject: subject.clone(), moments, colour_of_cause: focus.colour_of_cause() })
+        adds_fact(&moments).then(|| Self { subject: subject.clone(), all: moments, colour_of_cause: focus.colour_of_cause() })
     }
 
     /// What a level that fills any height may use of a room.
@@ -91,8 +91,8 @@ impl Band for Moments {
         }
         let heading = Part { focusable: false, ..Part::band(when_band(), words(phrase!("When", "时间"))) };
         let band = canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: HEIGHT }, heading);
-        let pitch = ((width - HEADING_WIDTH - PAD) / self.moments.len() as f32).floor();
-        for (at, (moment, time)) in self.moments.iter().zip(times(&self.moments)).enumerate() {
+        let pitch = ((width - HEADING_WIDTH - PAD) / self.all.len() as f32).floor();
+        for (at, (moment, time)) in self.all.iter().zip(times(&self.all)).enumerate() {
             let health = match moment.stage {
                 Stage::Before | Stage::Change => Health::Unknown,
                 Stage::Effect => Health::Look,
@@ -107,7 +107,7 @@ impl Band for Moments {
     }
 
     fn is_cramped(&self, width: f32) -> bool {
-        width < HEADING_WIDTH + PAD + self.moments.len() as f32 * MIN_PITCH
+        width < HEADING_WIDTH + PAD + self.all.len() as f32 * MIN_PITCH
     }
 
     fn wants(&self) -> Wants {
