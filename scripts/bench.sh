@@ -13,5 +13,5 @@ esac
 
 cargo build --locked --quiet --profile cli
 scripts/neutral-paths.sh cargo build --locked --quiet --package bench --lib --target wasm32-unknown-unknown --profile page
-wasm-bindgen --target no-modules --no-typescript --out-dir target/bench/reader "$target/wasm32-unknown-unknown/page/bench.wasm"
+wasm-bindgen --target no-modules --no-typescript --out-name bench --out-dir target/bench/reader "$target/wasm32-unknown-unknown/page/bench.wasm"
 exec node bench/main.mjs "$@"
