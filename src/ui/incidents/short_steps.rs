@@ -2,7 +2,6 @@
 
 use porthole_base::i18n::Text;
 use porthole_base::order::SharedSort;
-use porthole_base::sentences::sentences;
 use porthole_base::text;
 use porthole_diagnose::result::finding::Confidence;
 use porthole_diagnose::result::incident::Incident;
@@ -50,9 +49,15 @@ pub(super) fn short_steps(app: &App, index: usize, incident: &Incident) -> (Html
     let heading = if first.is_some() { ALSO_BREAKS } else { title(&effects) };
     let mut rows = impact_rows(incident, Rows::First);
     rows.retain(|row| !row.is_hit());
-    let above = first.map_or_default(|first| {
-        html! { <ol class="chain is-short" aria-label={app.t(title(std::slice::from_ref(&first)))}>{ first.line.clone() }</ol> }
-    });
+    let still_works = incident.still_works.first().map(|sentence| app.p(sentence)).filter(|sentence| columns(sentence) <= TWO_LINES);
+    let above = match (first, still_works) {
+        (Some(first), _) => {
+            html! { <ol class="chain is-short" aria-label={app.t(title(std::slice::from_ref(&first)))}>{ first.line.clone() }</ol> }
+        }
+        // If nothing else breaks, that is the news.
+        (None, Some(sentence)) if effects.is_empty() => html! { <p class="verdict-extent">{ prose(&sentence) }</p> },
+        _ => Html::default(),
+    };
     let below = html! {
         <>
             if !effects.is_empty() {
@@ -124,9 +129,8 @@ fn step(class: &'static str, numbers: &[usize], line: Html) -> Html {
     }
 }
 
-/// A long text without its further sentences, and without the details after a colon.
-fn first_clause(text: &str) -> &str {
-    let sentence = if columns(text) > TWO_LINES { sentences(text).first().copied().unwrap_or(text) } else { text };
+/// A long sentence without the details after its colon.
+fn first_clause(sentence: &str) -> &str {
     let (lead, _) = split_title(sentence);
     lead.trim_end().strip_suffix([':', '：']).unwrap_or_else(|| sentence.trim_end_matches(['.', '。']))
 }
