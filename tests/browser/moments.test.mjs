@@ -16,7 +16,7 @@ const bookshop = await read('crates/teach/src/examples/bookshop.txt');
 test('"When" stands below the cards, explains its subject, and follows the repair', async (t) => {
   const { page } = await openPage(t, { viewport: LAPTOP });
   await choose(page, { 'outputs.txt': fault });
-  const moment = (/** @type {string} */ label) => page.locator(`.dg-canvas .dg-moment[aria-label^="${label}"]`);
+  const moment = (/** @type {string} */ label) => page.locator(`.dg-canvas .dg-moment[aria-label*="${label}"]`);
   const box = await moment('Still failing').boundingBox();
   const cause = await page.locator('.dg-canvas .dg-app.is-broken, .dg-canvas .dg-app.is-look').first().boundingBox();
   assert.ok(cause.y + cause.height <= box.y && box.y + box.height <= LAPTOP.height);
