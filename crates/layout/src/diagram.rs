@@ -18,6 +18,7 @@ mod ghost;
 mod hosts;
 mod incident_lines;
 pub mod journey;
+mod last_band;
 mod letters;
 pub mod level;
 pub(crate) mod machines;
@@ -224,7 +225,9 @@ pub fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut Diagra
     let finish = |mut scene: Scene| {
         letters::add(&mut scene, focus);
         if let Some(when) = &when {
-            when.add_below(&mut scene, room);
+            last_band::add(when, &mut scene, room);
+        } else if room.h.is_finite() && Level::of_scene(&scene) == Some(Level::Cluster) {
+            last_band::add(&map::progress::Progress::of_cluster(report, focus, inventory), &mut scene, room);
         }
         without_partial_counts(report, scene)
     };

@@ -169,11 +169,12 @@ fn is_in_whole_list(cluster: &Cluster, pod: &Pod) -> bool {
 /// A workload is down with its only pod, if a whole list shows that it has no other.
 fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phrase> {
     let [pod] = workload.pods.as_slice() else { return None };
-    let is_replica = matches!(WorkloadId::around(pod).kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
+    let owner = WorkloadId::around(pod);
+    let name = if workload.name.contains('/') { ObjectRef::path(owner.namespace(), owner.name()) } else { owner.name().to_owned() };
+    let is_replica = matches!(owner.kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
     let is_listed = cluster.pods.len() > 1 && is_in_whole_list(cluster, pod);
-    (is_replica && is_listed && pod.is_ready() == Some(false)).then(|| {
-        phrase!("{name} is down: its only listed pod is not ready.", "{name} 不可用：列表中它唯一的 Pod 未就绪。", name = &workload.name)
-    })
+    (is_replica && is_listed && pod.is_ready() == Some(false))
+        .then(|| phrase!("{name} is down: its only listed pod is not ready.", "{name} 不可用：列表中它唯一的 Pod 未就绪。", name = name))
 }
 
 /// Pods that were never created are in no list, so only their controller shows the loss.

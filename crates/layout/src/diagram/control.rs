@@ -33,6 +33,8 @@ use crate::site::Site;
 const MIN_COLUMN: f32 = 180.0;
 /// From this width on, a node has its four components in one row.
 const ONE_ROW: f32 = 720.0;
+/// In that row, etcd leaves this much to the name of the controller manager.
+const LONG_NAME: f32 = 14.0;
 /// From this width on, the scheduler and the controller manager share a row.
 const TWO_CHIPS: f32 = 290.0;
 /// Room for the lines that fan out from the endpoint.
@@ -223,9 +225,9 @@ impl ControlPlane {
         let (below_etcd, bottom) = if inner >= ONE_ROW {
             let w = column_width(inner - 40.0, 4, GAP);
             place(Role::ApiServer, 0.0, top, w, HIGH);
-            place(Role::Etcd, w + GAP + 40.0, top, w, HIGH);
-            place(Role::Scheduler, 2.0 * (w + GAP) + 40.0, top, w, HIGH);
-            let below = place(Role::ControllerManager, 3.0 * (w + GAP) + 40.0, top, w, HIGH);
+            place(Role::Etcd, w + GAP + 40.0, top, w - LONG_NAME, HIGH);
+            place(Role::Scheduler, 2.0 * (w + GAP) + 40.0 - LONG_NAME, top, w, HIGH);
+            let below = place(Role::ControllerManager, 3.0 * (w + GAP) + 40.0 - LONG_NAME, top, w + LONG_NAME, HIGH);
             (below, below + gauge_room)
         } else {
             let below_api = place(Role::ApiServer, 0.0, top, inner, HIGH);

@@ -57,8 +57,12 @@ pub(super) fn draw(report: &Ranked<'_>, survey: &Survey, inventory: &Inventory, 
         bands.push(&control);
     }
     bands.extend(machines.iter().map(|band| band as &dyn Band));
-    bands.extend([&involved as &dyn Band, &add_ons, &faulty, &others, &note]);
-    if focus.request.only_focus && !focus.is_empty() && bands.iter().any(|band| band.wants().needed.is_some()) {
+    let below_nodes = [&involved as &dyn Band, &add_ons, &faulty, &others, &note];
+    bands.extend(below_nodes);
+    // A board without a focus is about the nodes.
+    if focus.request.only_focus && focus.is_empty() {
+        bands.truncate(bands.len() - below_nodes.len());
+    } else if focus.request.only_focus && bands.iter().any(|band| band.wants().needed.is_some()) {
         bands.retain(|band| band.wants().needed.is_some());
     }
     // A class talks about the parts in focus, so its picture gets smaller instead of folding them.

@@ -19,7 +19,7 @@ mod names;
 pub(super) mod panel;
 mod permitted;
 pub(super) mod plan;
-mod progress;
+pub(super) mod progress;
 mod revisions;
 pub(super) mod selection;
 mod services;

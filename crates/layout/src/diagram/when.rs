@@ -15,7 +15,7 @@ use crate::diagram::chips::{PAD, group, pod_part, words};
 use crate::diagram::fit::{Band, GAP, MARGIN, Wants};
 use crate::diagram::focus::Focus;
 use crate::geometry::{Rect, Size};
-use crate::scene::{Content, Health, Part, Scene, Texts};
+use crate::scene::{Content, Health, Part, Texts};
 
 /// Moments that are all closer together than this get seconds.
 const SHORT_SPAN_SECS: i64 = 600;
@@ -59,27 +59,6 @@ impl Moments {
         let has_room = room.h >= TALL_ROOM && self.height(1, room.w - 2.0 * MARGIN) > 0.0;
         // The level may be enlarged, and the band with it.
         Size { w: room.w, h: if has_room { room.h - (HEIGHT + GAP) * 1.15 } else { room.h } }
-    }
-
-    /// Adds the band below a scene that lacks it, if the `room` has the height.
-    pub(super) fn add_below(&self, scene: &mut Scene, room: Size) {
-        let lines = scene.edges.iter().flat_map(|edge| &edge.points).map(|point| point.y);
-        let top = scene.parts.iter().map(|part| part.rect.bottom()).chain(lines).fold(0.0, f32::max) + GAP;
-        let band = self.draw(1, scene.size.w - 2.0 * MARGIN).finish();
-        let (bottom, limit) = (top + HEIGHT + MARGIN, room.h * scene.size.w / room.w);
-        if limit.is_finite() {
-            scene.size.h = scene.size.h.max(limit);
-        }
-        if band.parts.is_empty() || bottom > limit + 0.5 || scene.parts.iter().any(|part| part.id == when_band()) {
-            return;
-        }
-        let first = scene.parts.len();
-        for mut part in band.parts {
-            (part.rect.x, part.rect.y) = (part.rect.x + MARGIN, part.rect.y + top);
-            part.parent = part.parent.map(|parent| parent + first);
-            scene.parts.push(part);
-        }
-        scene.size.h = scene.size.h.max(bottom);
     }
 }
 

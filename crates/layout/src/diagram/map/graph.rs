@@ -177,6 +177,8 @@ impl<'a> Graph<'a> {
         };
         let (narrowest, for_height, height) = match self.style {
             Style::Cut => (0.0, CUT_WIDTH, CUT_HEIGHT),
+            // Without calls, smaller cards with whole names are the better way to save height.
+            Style::Roomy if !self.has_calls() => (0.0, natural.max(COMFORTABLE_WIDTH), ROOMY_HEIGHT),
             Style::Roomy => (0.0, COMFORTABLE_WIDTH, ROOMY_HEIGHT),
             Style::Small => (natural, natural, 0.0),
             _ => (natural, natural, PLAIN_HEIGHT),

@@ -12,7 +12,7 @@ use crate::canvas::Canvas;
 use crate::diagram::chips::{HEADING, PAD, SMALL, group, pod_part, words};
 use crate::diagram::fit::{Band, Wants};
 use crate::diagram::focus::Focus;
-use crate::diagram::map::inventory::Item;
+use crate::diagram::map::inventory::{Inventory, Item, Layer};
 use crate::geometry::Rect;
 use crate::health::{Ranked, pod_health};
 use crate::measure::ems;
@@ -37,13 +37,13 @@ struct Track {
 }
 
 #[derive(Default)]
-pub(super) struct Progress {
+pub(in crate::diagram) struct Progress {
     tracks: Vec<Track>,
     stages: Vec<(Stage, Text)>,
 }
 
 impl Progress {
-    /// Empty unless the pods differ in how far they got.
+    /// Empty unless a pod has stopped in its start.
     pub(super) fn new<'a>(report: &Ranked<'_>, focus: &Focus<'_>, items: impl Iterator<Item = &'a Item>) -> Self {
         let mut progress = Self::default();
         if focus.incident.is_none() {
@@ -54,13 +54,19 @@ impl Progress {
             progress.add(report, item);
         }
         let fails = |track: &Track| track.states.iter().any(|(_, state)| *state == State::Failed);
-        if !(2..=MAX_TRACKS).contains(&progress.tracks.len()) || !progress.tracks.iter().any(fails) {
+        if !(1..=MAX_TRACKS).contains(&progress.tracks.len()) || !progress.tracks.iter().any(fails) {
             return Self::default();
         }
         progress.tracks.sort_by_cached_key(|track| (track.states.last().map(|(stage, _)| *stage), !fails(track)));
         progress.stages.sort_unstable_by_key(|(stage, _)| *stage);
         progress.stages.dedup_by_key(|(stage, _)| *stage);
         progress
+    }
+
+    /// The same for the applications of a small cluster, and its add-ons that fail.
+    pub(in crate::diagram) fn of_cluster(report: &Ranked<'_>, focus: &Focus<'_>, inventory: &Inventory) -> Self {
+        let items = inventory.items.iter().map(|item| &**item).filter(|item| item.layer == Layer::Application || item.card.is_faulty());
+        if focus.is_plain() { Self::new(report, focus, items) } else { Self::default() }
     }
 
     /// Adds the workload by its least healthy pod.
