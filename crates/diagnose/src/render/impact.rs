@@ -172,7 +172,7 @@ fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phrase> {
     let owner = WorkloadId::around(pod);
     let name = if workload.name.contains('/') { ObjectRef::path(owner.namespace(), owner.name()) } else { owner.name().to_owned() };
     let is_replica = matches!(owner.kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
-    let is_listed = cluster.pods.len() > 1 && is_in_whole_list(cluster, pod);
+    let is_listed = is_in_whole_list(cluster, pod);
     (is_replica && is_listed && pod.is_ready() == Some(false))
         .then(|| phrase!("{name} is down: its only listed pod is not ready.", "{name} 不可用：列表中它唯一的 Pod 未就绪。", name = name))
 }

@@ -26,7 +26,7 @@ mod services;
 mod shared;
 mod sizes;
 pub(super) mod symbol;
-mod waits;
+pub(super) mod waits;
 pub(super) mod ways_in;
 
 use std::cell::RefCell;

@@ -35,6 +35,8 @@ pub(super) fn levels(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'
     let has_only_nodes = namespace.is_none() && (!lists_cluster(cluster) && has_nodes(cluster) || is_bare(cluster, inventory));
     let levels = if is_on_nodes(cluster, focus) || has_only_nodes {
         vec![Some(Level::Nodes)]
+    } else if let Some(product) = only_product(inventory).filter(|_| !has_nodes(cluster) && workload.is_none()) {
+        vec![Some(product), Some(Level::Cluster)]
     } else if shows_cluster(cluster, inventory) || namespace.is_none() {
         vec![workload, Some(Level::Cluster), namespace.filter(|_| has_incident)]
     } else {
@@ -122,6 +124,14 @@ fn lists_cluster(cluster: &Cluster) -> bool {
     let lists_all_pods = cluster.scope.listings.iter().any(|list| list.kind == Kind::Pod && list.reach == Reach::All);
     let has_system_and_more = || cluster.scope.covering(&Kind::Pod, Some("kube-system")).is_some() && cluster.namespaces().len() > 1;
     !cluster.of_role.is_empty() && (lists_all_pods || has_system_and_more())
+}
+
+/// The product of which all workloads are parts. On the cluster level, it would be the only card.
+fn only_product(inventory: &Inventory) -> Option<Level> {
+    let workloads = inventory.positions(&|item| item.card.symbol.is_workload());
+    let first = inventory.items.get(*workloads.first()?).filter(|item| item.layer == Layer::AddOn)?;
+    let id = first.card.record?.product();
+    (workloads.len() > 1 && areas::parts_of(inventory, id) == workloads).then(|| Level::Product(id.to_owned()))
 }
 
 /// The product that has the whole incident, if its parts are known to work together.

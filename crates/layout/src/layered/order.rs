@@ -38,7 +38,8 @@ pub(super) fn reduce_crossings(slots: &mut Slots) {
     }
     slots.layers = best.map_or_default(|(_, layers)| layers);
     for (layer, singles) in slots.layers.iter_mut().zip(singles) {
-        let first = layer.iter().copied().min().unwrap_or(0);
+        // Edges that only pass run above the cards, so that their ends stay at the top.
+        let first = layer.iter().copied().filter(|slot| *slot < slots.nodes).min().unwrap_or(0);
         let (above, below) = singles.split_at(singles.partition_point(|single| *single < first));
         *layer = [above, layer, below].concat();
     }

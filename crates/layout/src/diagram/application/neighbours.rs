@@ -3,7 +3,9 @@
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::Severity;
 use porthole_explain::incident::dependencies::missing;
+use porthole_explain::incident::wait::Wait;
 use porthole_model::graph::Relation;
 use porthole_model::identity::groups::workloads_in;
 use porthole_model::identity::whole_of;
@@ -20,6 +22,7 @@ use crate::diagram::chips::words;
 use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::cards::object;
 use crate::diagram::map::inventory::Item;
+use crate::diagram::map::waits;
 use crate::diagram::wires::Wire;
 use crate::health::Readiness;
 use crate::objects::{pod_image, template_image};
@@ -93,6 +96,9 @@ fn service(subject: &Subject<'_>, id: &ObjectRef) -> Panel {
         Health::Broken
     } else if subject.item.namesakes.contains(id) {
         panel.card.details.push(words(phrase!("joined by name", "按名称推断")));
+        if subject.is_cause && (subject.is_listed_whole() || subject.item.holder.as_ref().is_some_and(|id| id.kind != Kind::Pod)) && subject.item.card.count.ready == 0 && subject.item.card.lacks_pods() {
+            (panel.card.health, panel.card.state) = (Health::Look, Some(words(phrase!("probably no ready pod", "很可能没有就绪 Pod"))));
+        }
         Health::Unknown
     } else {
         Health::Ok
@@ -128,7 +134,7 @@ fn workload(subject: &Subject<'_>) -> Option<Panel> {
         card.details.extend(declared.cloned().collect::<Vec<_>>());
     }
     // One described pod says nothing about the others.
-    if is_listed || item.card.count.all > 1 {
+    if is_listed || item.card.count.all > 1 || subject.is_listed_whole() {
         (card.health, card.count) = (item.card.health, item.card.count);
         card.state = item.card.state.clone().filter(|_| subject.pod.is_none() || !card.lacks_pods());
     }
@@ -198,6 +204,25 @@ pub(super) fn needed(subject: &Subject<'_>) -> Vec<Panel> {
         if let Some(near) = near_match(subject, &id) {
             panels.retain(|panel| panel.card.id != near.card.id);
             panels.insert(1, near);
+        }
+    }
+    if panels.iter().filter_map(|panel| panel.wire.as_ref()).all(|wire| wire.health != Health::Broken) {
+        panels.splice(..0, awaited(subject));
+    }
+    panels
+}
+
+/// What the pod waits for, if the text does not have it. A volume or a ConfigMap that it names has a panel of its own.
+fn awaited(subject: &Subject<'_>) -> Vec<Panel> {
+    let (report, frame) = (subject.report, subject.part(""));
+    let Some(pod) = subject.pod.as_deref() else { return Vec::new() };
+    let Some(finding) = report.findings_about(&pod.id).find(|finding| finding.severity > Severity::Info) else { return Vec::new() };
+    let mut panels = Vec::new();
+    for (wait, is_shown) in Wait::of(&report.cluster, pod, finding) {
+        if wait == Wait::Scheduler || pod.containers.is_empty() {
+            let card = waits::card(wait);
+            let health = if is_shown { Health::Look } else { Health::Unknown };
+            panels.push(Panel { wire: Some(wire(&frame, &card.id, health, waits::purpose(is_shown))), ..Panel::new(card) });
         }
     }
     panels

@@ -84,6 +84,11 @@ impl<'a> Subject<'a> {
         Self { report, inventory, item, id, is_cause, pod: pod_of(cluster, id), stages, message, quoted }
     }
 
+    /// Whether a list would show the other pods of its workload.
+    pub(crate) fn is_listed_whole(&self) -> bool {
+        self.report.cluster.scope.covering(&Kind::Pod, self.id.namespace.as_deref()).is_some()
+    }
+
     pub(crate) fn is_quoted(&self, line: Span) -> bool {
         self.quoted.iter().any(|quoted| overlap(*quoted, line))
     }

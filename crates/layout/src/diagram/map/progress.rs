@@ -46,14 +46,16 @@ impl Progress {
     /// Empty unless a pod has stopped in its start.
     pub(super) fn new<'a>(report: &Ranked<'_>, focus: &Focus<'_>, items: impl Iterator<Item = &'a Item>) -> Self {
         let mut progress = Self::default();
-        if focus.incident.is_none() {
+        // Pods that are too young for an incident are still on their way.
+        let is_undecided = focus.is_plain() && report.diagnosis.incidents.is_empty();
+        if focus.incident.is_none() && !is_undecided {
             return progress;
         }
         let items: Vec<&Item> = items.filter(|item| !item.is_outside).take(MAX_WORKLOADS + 1).collect();
         for item in items.iter().filter(|_| items.len() <= MAX_WORKLOADS) {
             progress.add(report, item);
         }
-        let fails = |track: &Track| track.states.iter().any(|(_, state)| *state == State::Failed);
+        let fails = |track: &Track| track.states.iter().any(|(_, state)| *state == State::Failed || is_undecided && *state == State::Look);
         if !(1..=MAX_TRACKS).contains(&progress.tracks.len()) || !progress.tracks.iter().any(fails) {
             return Self::default();
         }

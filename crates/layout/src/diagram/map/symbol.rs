@@ -11,6 +11,7 @@ use crate::traffic::routes::is_way_in;
 /// The default ports of `MySQL`, `PostgreSQL`, Redis, Cassandra, Memcached and `MongoDB`; and those of NATS, AMQP and Kafka.
 const DATABASE_PORTS: [&str; 6] = ["3306", "5432", "6379", "9042", "11211", "27017"];
 const QUEUE_PORTS: [&str; 3] = ["4222", "5672", "9092"];
+const MEMBER_ROLES: [&str; 6] = ["master", "primary", "replica", "replicas", "secondary", "slave"];
 
 pub(in crate::diagram) fn of_object(id: &ObjectRef) -> Symbol {
     match &id.kind {
@@ -47,7 +48,12 @@ pub(super) fn of_name(name: &str) -> Option<Symbol> {
     let of_word = |word: &str| DATABASES.contains(&word).then_some(Symbol::Database).or(QUEUES.contains(&word).then_some(Symbol::Queue));
     // At the beginning, only the name of a product counts: `queue-master` reads a queue.
     let first = name.split(['-', '_']).next().filter(|word| !["cache", "queue"].contains(word) && names_store(name) == Some(true));
-    name.rsplit(['-', '_']).next().and_then(of_word).or_else(|| of_word(first?))
+    let mut from_end = name.rsplit(['-', '_']);
+    let last = from_end.next()?;
+    // The same holds before the role of a member: `shop-redis-master`.
+    let product = from_end.next().filter(|word| MEMBER_ROLES.contains(&last) && !["cache", "queue", "db"].contains(word));
+    let unnumbered = last.trim_end_matches(|c: char| c.is_ascii_digit());
+    [Some(last), Some(unnumbered), product, first].into_iter().flatten().find_map(of_word)
 }
 
 pub(super) fn of_port(port: &str) -> Option<Symbol> {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use porthole_base::i18n::Phrase;
 use porthole_base::phrase;
 use porthole_base::pod_status::PodState;
 use porthole_explain::incident::wait::Wait;
@@ -28,10 +29,19 @@ fn id_of(wait: Wait) -> PartId {
     PartId::component(wait.product(), "")
 }
 
-pub(super) fn card(wait: Wait) -> ObjectCard {
+pub(in crate::diagram) fn card(wait: Wait) -> ObjectCard {
     let mut card = ObjectCard::new(id_of(wait), words(wait.name().phrase()), Symbol::of_product(wait.product()));
     (card.presence, card.details) = (Drawn::NotShown, vec![words(wait.detail().phrase())]);
     card
+}
+
+/// The words for the arrow to it.
+pub(in crate::diagram) fn purpose(is_shown: bool) -> Phrase {
+    if is_shown {
+        phrase!("waits for it", "正在等待它")
+    } else {
+        phrase!("usually waits for it in this state", "处于此状态时通常在等待它")
+    }
 }
 
 /// Adds them to the `members`. A level that shows the control plane has its own card for the scheduler.
@@ -63,12 +73,12 @@ pub(super) fn add(all: &mut Inventory, members: &mut Vec<usize>, report: &Ranked
             if let Some(target) = all.items.get_mut(to).filter(|_| rank.is_some()) {
                 target.card.rank = target.card.rank.or(Some(focus.objects.len()));
             }
-            let (health, purpose) = match (is_shown, rank) {
-                (false, _) => (Health::Unknown, phrase!("usually waits for it in this state", "处于此状态时通常在等待它")),
-                (true, Some(_)) => (Health::Broken, phrase!("waits for it", "正在等待它")),
-                (true, None) => (Health::Look, phrase!("waits for it", "正在等待它")),
+            let health = match (is_shown, rank) {
+                (false, _) => Health::Unknown,
+                (true, Some(_)) => Health::Broken,
+                (true, None) => Health::Look,
             };
-            all.arrows.push(Arrow { health, is_call: false, ..Arrow::known(from, to, purpose, None) });
+            all.arrows.push(Arrow { health, is_call: false, ..Arrow::known(from, to, purpose(is_shown), None) });
         }
     }
 }
