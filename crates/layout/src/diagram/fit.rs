@@ -67,7 +67,7 @@ pub(super) fn room_beside(room: Size, others: &[(&dyn Band, usize)]) -> Size {
 /// A room of the same shape in which the band of the focus is not folded. Its diagram is shown reduced.
 pub(super) fn room_for_focus(bands: &[&dyn Band], room: Size) -> Size {
     let needed = (0..).zip(bands).filter_map(|(at, band)| band.wants().needed.map(|(level, rank)| (rank, at, level)));
-    let Some((_, first, level)) = needed.filter(|(rank, ..)| *rank < usize::MAX).min() else { return room };
+    let Some((_, first, level)) = needed.min() else { return room };
     let needs: Vec<(&dyn Band, usize)> = (0..).zip(bands).map(|(at, band)| (*band, if at == first { level.min(1) } else { 0 })).collect();
     let mut rooms = REDUCTIONS.into_iter().map(|factor| Size { w: (room.w * factor).floor(), h: (room.h * factor).floor() });
     rooms.find(|larger| room_beside(*larger, &needs).h + GAP >= 0.0).unwrap_or(room)

@@ -96,7 +96,11 @@ fn service(subject: &Subject<'_>, id: &ObjectRef) -> Panel {
         Health::Broken
     } else if subject.item.namesakes.contains(id) {
         panel.card.details.push(words(phrase!("joined by name", "按名称推断")));
-        if subject.is_cause && (subject.is_listed_whole() || subject.item.holder.as_ref().is_some_and(|id| id.kind != Kind::Pod)) && subject.item.card.count.ready == 0 && subject.item.card.lacks_pods() {
+        if subject.is_cause
+            && (subject.is_listed_whole() || subject.item.holder.as_ref().is_some_and(|id| id.kind != Kind::Pod))
+            && subject.item.card.count.ready == 0
+            && subject.item.card.lacks_pods()
+        {
             (panel.card.health, panel.card.state) = (Health::Look, Some(words(phrase!("probably no ready pod", "很可能没有就绪 Pod"))));
         }
         Health::Unknown
@@ -206,7 +210,7 @@ pub(super) fn needed(subject: &Subject<'_>) -> Vec<Panel> {
             panels.insert(1, near);
         }
     }
-    if panels.iter().filter_map(|panel| panel.wire.as_ref()).all(|wire| wire.health != Health::Broken) {
+    if subject.refusal().is_none() && panels.iter().filter_map(|panel| panel.wire.as_ref()).all(|wire| wire.health != Health::Broken) {
         panels.splice(..0, awaited(subject));
     }
     panels

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::{Placement, Role};
 use porthole_model::identity::groups::Workload;
@@ -69,11 +70,16 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef
 }
 
 fn with_pods(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef, pods: &[&Pod]) -> ObjectCard {
+    let completed_age = pods.iter().filter(|pod| pod.is_completed()).filter_map(|pod| Some(pod.age_secs.as_ref()?.value)).min();
     // A Deployment replaces a pod as soon as that is deleted, so it no longer lacks this one.
     let is_deleted = |pod: &&Pod| id.kind == Kind::Deployment && !pod.merely_runs() && pod_status(pod) == "Terminating";
     let (replaced, current): (Vec<&Pod>, Vec<&Pod>) = pods.iter().copied().partition(is_deleted);
+    let (superseded, current): (Vec<&Pod>, Vec<&Pod>) = current.into_iter().partition(|pod| is_superseded(report, pod, completed_age));
     let counted = if current.is_empty() { pods } else { &current };
     let mut card = of_pods(report, PartId::Pod(id.clone()), Caption::Name(String::new()), symbol::of_object(id), counted);
+    if !superseded.is_empty() {
+        card.details.push(words(phrase!("{n} earlier ‹failure|failures›", "此前失败 {n} 次", n = superseded.len())));
+    }
     // The text shows all pods if the ready ones agree. Those that the workload wants and has not created then count too.
     let replicas =
         draft.listed.and_then(|owner| owner.replicas()).filter(|own| card.count.all > 0 && own.ready == u64::from(card.count.ready));
@@ -91,6 +97,15 @@ fn with_pods(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef, pods: &[
         card.health = card.health.min(Health::Look);
     }
     card
+}
+
+/// Whether a run has completed since this one failed, and the diagnosis has no warning about it.
+fn is_superseded(report: &Ranked<'_>, pod: &Pod, completed_age: Option<i64>) -> bool {
+    let is_older = completed_age.zip(pod.age_secs.as_ref()).is_some_and(|(completed, own)| completed <= own.value);
+    is_older
+        && pod.has_finished()
+        && !pod.is_completed()
+        && report.findings_about(&pod.id).all(|finding| finding.severity == Severity::Info)
 }
 
 /// Its icon shows its kind, so its detail is its schedule or its number of replicas.
