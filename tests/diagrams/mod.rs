@@ -6,6 +6,7 @@ mod causes;
 mod diagram;
 mod drawn;
 mod incident_view;
+mod lesson_selection;
 mod map;
 mod map_rules;
 mod moments;

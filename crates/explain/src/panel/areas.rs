@@ -68,6 +68,10 @@ pub(crate) fn nodes(draft: &mut Draft<'_>) {
 /// All namespaces, and the objects that name none.
 pub(crate) fn namespaces(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
+    // Without applications, the add-ons are drawn in their place.
+    if !cluster.pods.is_empty() && cluster.pods.values().all(|pod| pod.component.is_some()) {
+        return services(draft);
+    }
     let mut all: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
     for pod in cluster.pods.values() {
         all.entry(pod.id.namespace.as_deref().unwrap_or_default()).or_default().push(pod);

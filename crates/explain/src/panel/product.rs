@@ -5,10 +5,12 @@ use porthole_base::phrase;
 use porthole_diagnose::command::{command, namespace_flag};
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Placement;
+use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::products;
 use porthole_model::query::pods::pod_line;
-use porthole_model::records::{naming_record, record, record_of_pod};
+use porthole_model::records::{naming_record, record, record_named, record_of_pod};
+use porthole_model::topology::Presence;
 
 use crate::panel::draft::Draft;
 use crate::panel::{pod, sentences, unknown};
@@ -28,7 +30,8 @@ pub(crate) fn product(draft: &mut Draft<'_>, id: &str) {
     }
     let name = products::name(named);
     let ready = pods.iter().filter(|it| draft.cluster().is_serving(it) == Some(true)).count();
-    let n = pods.len();
+    let missing = missing_members(cluster, id);
+    let n = pods.len() + missing.len();
     draft.article_of_product(id);
     draft.title(
         phrase!("{name} ×{n}", "{name} ×{n}", name = name, n = n),
@@ -42,6 +45,10 @@ pub(crate) fn product(draft: &mut Draft<'_>, id: &str) {
     } else {
         phrase!("Pods ready: {ready} of {n}.", "{n} 个 Pod 中有 {ready} 个就绪。", ready = ready, n = n)
     });
+    for expected in missing {
+        draft.add_sentence(phrase!("`{name}` is missing from the list.", "列表中缺少 `{name}`。", name = expected.name));
+        draft.add_findings(expected);
+    }
     restarts(draft, &pods);
     if component.placement == Placement::PerNode {
         draft.add_sentence_if(pod::per_node(draft, id));
@@ -64,6 +71,19 @@ pub(crate) fn product(draft: &mut Draft<'_>, id: &str) {
                 .step(phrase!("the Pod's containers, probes and events", "它的容器、探针和事件")),
         );
     }
+}
+
+/// The pods of a control-plane component that its nodes should have, and do not.
+fn missing_members<'a>(cluster: &'a Cluster, id: &str) -> Vec<&'a ObjectRef> {
+    let mut missing = Vec::new();
+    for presence in cluster.topology.control_plane.iter().flat_map(|node| node.components()) {
+        if let Presence::Absent { expected, .. } = presence
+            && record_named(expected.namespace.as_deref(), &expected.name, &[]).is_some_and(|record| record.product() == id)
+        {
+            missing.push(expected);
+        }
+    }
+    missing
 }
 
 fn pods_of<'a>(cluster: &'a Cluster, id: &str) -> Vec<&'a Pod> {

@@ -48,6 +48,16 @@ pub(super) const CORE: [(Role, &str, Text); 4] = [
     (Role::ControllerManager, "kube-controller-manager", text!("controllers", "控制器")),
 ];
 
+/// How the agents in the columns are shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Agents {
+    /// Without the folded components, if the focus is on agents. The board of a class shows them so.
+    Alone,
+    /// A click opens those that a column has no room for.
+    Foldable,
+    Fixed,
+}
+
 /// The band of the control plane.
 pub(super) struct ControlPlane {
     entry: Option<Entry>,
@@ -59,8 +69,7 @@ pub(super) struct ControlPlane {
     etcd_address: Option<String>,
     /// Whether the focus is on the agents of these nodes only, so that the components can stay folded.
     agents_first: bool,
-    /// Whether the folded components are left out then, as on the board of a class.
-    has_only_agents: bool,
+    agents: Agents,
     wants: Wants,
 }
 
@@ -99,8 +108,9 @@ impl ControlPlane {
         // Spare room does not unfold nodes on which no component is seen.
         let is_unseen = strip.iter().take(CORE.len()).all(|chip| chip.presence == Drawn::NotShown) && cluster.endpoints.is_empty();
         let stays_folded = is_unseen && needed.is_none() && focus.incident.is_some() && focus.request.height > 0;
+        let is_opened = focus.request.opened.iter().any(|chip| matches!(chip, PartId::Group { by, .. } if by == "control-plane"));
         let wants = Wants {
-            forced: if focus.is_opened(&group("control-plane", "+")) { max_level } else { 0 },
+            forced: if is_opened { max_level } else { 0 },
             needed: needed
                 .or((!focus.is_about_node() && focus.request.parts.is_empty() && !stays_folded).then_some((1, usize::MAX)))
                 .map(|(level, rank)| (level.min(max_level), rank)),
@@ -108,8 +118,12 @@ impl ControlPlane {
             max_level: if stays_folded { 0 } else { max_level },
         };
         let (is_stacked, agents_first) = (topology.etcd == EtcdLayout::Stacked, (core.is_none() || is_overview) && agents > 0);
-        let has_only_agents = focus.request.only_focus && !is_overview;
-        Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, has_only_agents, wants }
+        let agents = match (focus.request.only_focus && !is_overview, focus.is_plain()) {
+            (true, _) => Agents::Alone,
+            (false, true) => Agents::Foldable,
+            (false, false) => Agents::Fixed,
+        };
+        Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, agents, wants }
     }
 
     pub(crate) fn strip(&self) -> &[ObjectCard] {
@@ -192,7 +206,9 @@ impl ControlPlane {
                 let title = Rect { y: y - 2.0, w: inner.w.min(140.0), h: 18.0, ..*inner };
                 let id = PartId::Section { of, section: Section::EveryNode };
                 canvas.add(Some(*band), title, Part::section(id, Caption::Section(Section::EveryNode)));
-                let below = member.draw_agents(canvas, *band, Rect { y: y + 20.0, ..*inner }, rows) + GAP;
+                let fold = (self.agents == Agents::Foldable).then(|| group("control-plane", &format!("agents/{}", member.name)));
+                let rows = if self.wants.forced > 0 { member.agents.len() } else { rows };
+                let below = member.draw_agents(canvas, *band, Rect { y: y + 20.0, ..*inner }, rows, fold) + GAP;
                 if level > 2 { member.draw_pods(canvas, *band, Rect { y: below, ..*inner }) } else { below }
             };
             y = columns.iter().map(&mut draw).fold(y, f32::max);
@@ -256,7 +272,7 @@ impl Band for ControlPlane {
         let Some(entry) = &self.entry else { return canvas };
         if level == 0 {
             self.draw_strip(&mut canvas, 0.0, width);
-        } else if level == 1 && self.agents_first && self.has_only_agents {
+        } else if level == 1 && self.agents_first && self.agents == Agents::Alone {
             self.draw_columns(&mut canvas, level, 0.0, width);
         } else if level == 1 && self.agents_first {
             self.draw_strip(&mut canvas, 0.0, width);

@@ -122,7 +122,7 @@ impl Machine {
     }
 
     /// Draws the kubelet and the pods that every node has, in at most `rows` rows. Returns the lower edge.
-    pub(crate) fn draw_agents(&self, canvas: &mut Canvas, band: usize, area: Rect, rows: usize) -> f32 {
+    pub(crate) fn draw_agents(&self, canvas: &mut Canvas, band: usize, area: Rect, rows: usize, fold: Option<PartId>) -> f32 {
         let agents = &self.agents;
         // The line from a failing kubelet leaves at its right end, so it has the row to itself.
         let is_alone = rows == 1 && agents.first().is_some_and(ObjectCard::is_faulty);
@@ -131,8 +131,9 @@ impl Machine {
         // Names are shortened only if that saves an agent from the fold.
         let columns = if fitting(widest) * rows >= agents.len() { fitting(widest) } else { fitting(MIN_AGENT) };
         let columns = if is_alone { 1 } else { columns };
-        let id = PartId::Section { of: format!("{}+", self.name), section: Section::EveryNode };
-        let more = |rest: &[ObjectCard]| ObjectCard { is_fold: false, ..ObjectCard::more(id, rest, 0) };
+        let is_fold = fold.is_some();
+        let id = fold.unwrap_or_else(|| PartId::Section { of: format!("{}+", self.name), section: Section::EveryNode });
+        let more = |rest: &[ObjectCard]| ObjectCard { is_fold, ..ObjectCard::more(id, rest, 0) };
         let (mut cards, more) =
             if columns * rows > 1 { limited(agents, columns * rows, more) } else { (agents.iter().take(1).collect(), None) };
         cards.extend(&more);
@@ -245,7 +246,7 @@ impl<'a> Machines<'a> {
             let panel = canvas.add(Some(band), Rect { x, ..area }, machine.node.band());
             let mut inner = Rect { x: x + PAD, y: area.y + NODE_HEADING, w: area.w - 2.0 * PAD, h: 0.0 };
             if all_agents || machine.rank.is_some() {
-                inner.y = machine.draw_agents(canvas, panel, inner, if all_agents { 3 } else { 1 }) + GAP;
+                inner.y = machine.draw_agents(canvas, panel, inner, if all_agents { 3 } else { 1 }, None) + GAP;
             }
             bottom = bottom.max(machine.draw_pods(canvas, panel, inner));
             drawn.push(panel);
