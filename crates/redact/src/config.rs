@@ -178,7 +178,7 @@ mod tests {
             ("data.main.cf", "transport = lmtp:inet:mda.mail.svc:24\n", "<redacted>:mda.mail.svc:24\n"),
             ("data.a.ini", "* = host=db.shop.svc password=hunter2\n", "<redacted>=db.shop.svc <redacted>\n"),
             ("data.a.php", "$config['cache'] = ['redis:6379'];\n", "<redacted>'redis:6379'<redacted>;\n"),
-            ("data.a.php", "$dsn = 'pgsql://app:hunter2@db.shop.svc/books';\n", "<redacted>@db.shop.svc/<redacted>\n"),
+            ("data.a.php", "$dsn = 'pgsql://app:hunter2@db.shop.svc/books';\n", "<redacted>@db.shop.svc/<redacted>;\n"),
             ("data.a.php", "$dsn = 'pgsql://app:5432@localhost';\n", "<redacted>"),
             ("data.a.conf", "; host db.shop.svc\npassword bob:5432\nallow web.shop.svc\nalice:1234\n", "<redacted>"),
             ("data.haproxy.cfg", "server one api:8080 check\n", "server <redacted> api:8080 <redacted>\n"),
