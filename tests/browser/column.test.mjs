@@ -38,7 +38,7 @@ const cases = [
   {
     name: 'a symptom',
     text: header + row('cart', 'CrashLoopBackOff'),
-    blocks: 'receipt headline reason proof command folds',
+    blocks: 'receipt headline breaks reason proof command folds',
     folds: EXPLAINED,
     receipt: [/^Read 1 pod\.$/, /^已读取 1 个 Pod。$/],
   },
