@@ -72,7 +72,9 @@ pub(super) fn add(
 ) -> (Vec<ObjectRef>, Option<(Phrase, ObjectRef)>) {
     story.still_works.splice(0..0, ready_nodes(cluster, members));
     let (mut affected, mut first_caller) = (Vec::new(), None);
-    for Statement { section, topic, phrase } in statements(cluster, replicas, members, !story.hit.is_empty(), &mut affected) {
+    // An alert or a failed request that the user reports says more than the state of one workload.
+    let has_hit = !story.hit.is_empty() || members.iter().skip(1).any(|effect| effect.reported().is_some() && effect.as_impact.is_some());
+    for Statement { section, topic, phrase } in statements(cluster, replicas, members, has_hit, &mut affected) {
         if let Topic::Caller(caller) = &topic {
             first_caller.get_or_insert_with(|| (phrase.clone(), caller.clone()));
         }
@@ -86,7 +88,7 @@ pub(super) fn add(
     (affected, first_caller)
 }
 
-/// Also adds the holders of the failing calls and routes to `affected`. `has_hit` says that the rule has its own sentence about what fails.
+/// Also adds the holders of the failing calls and routes to `affected`. `has_hit` says that the incident has another sentence about what fails.
 fn statements(
     cluster: &Cluster,
     replicas: &Replicas<'_>,
