@@ -50,6 +50,34 @@ fn a_service_without_pods_is_named_where_selectors_and_labels_are_shown() {
 }
 
 #[test]
+fn a_way_in_from_outside_is_probably_down_with_the_workload_of_its_name() {
+    let down = "0/1     CrashLoopBackOff   12 (3m ago)   40m";
+    let up = "1/1     Running            0             40m";
+    for (service, kind, second, expected) in [
+        ("cart-svc", "NodePort    ", down, Some("Port 30080 of Service cart-svc is probably down.")),
+        ("cart    ", "LoadBalancer", down, Some("The load balancer of Service cart is probably down.")),
+        ("cart-svc", "NodePort    ", up, None),
+        ("cart-svc", "ClusterIP   ", down, None),
+        ("web     ", "NodePort    ", down, None),
+    ] {
+        for [one, other] in [["cart-5d8f7c6b9-2x4kz", "cart-5d8f7c6b9-9q8wz"], ["cart-0              ", "cart-1              "]] {
+            let text = format!(
+                "$ kubectl get svc -n shop\n\
+                NAME       TYPE           CLUSTER-IP   EXTERNAL-IP   PORT(S)        AGE\n\
+                {service}   {kind}   10.96.0.9    192.0.2.7     80:30080/TCP   9d\n\n\
+                $ kubectl get pods -n shop\n\
+                NAME                   READY   STATUS             RESTARTS      AGE\n\
+                {one}   {down}\n\
+                {other}   {second}\n\
+                web-7d4b9c6f5d-2x4kz   {up}\n"
+            );
+            let [hit, ..] = impact(&text);
+            assert_eq!(hit.iter().map(String::as_str).find(|line| line.contains("probably")), expected, "{text}");
+        }
+    }
+}
+
+#[test]
 fn completed_and_healthy_pods_are_not_affected() {
     let text = "$ kubectl get pods -n shop\n\
         NAME                   READY   STATUS             RESTARTS      AGE\n\

@@ -3,10 +3,12 @@
 pub mod capacity;
 pub mod demands;
 pub(crate) mod labels;
+pub mod namesakes;
 pub mod node_choice;
 pub mod node_fit;
 pub mod pdb;
 pub mod pods;
+pub mod ports;
 pub mod replicas;
 pub mod services;
 pub mod storage;

@@ -12,6 +12,7 @@ use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_names, pod_status};
+use porthole_model::query::ports::node_ports;
 use porthole_model::query::replicas::{Replicas, Serving};
 use porthole_model::records::Record;
 
@@ -133,6 +134,8 @@ fn statements(
     if is_unsaid && all.is_empty() {
         all.extend(workloads.first().and_then(|workload| only_pod(cluster, workload)).map(|phrase| hit(Topic::Other, phrase)));
     }
+    let closed = workloads.iter().find_map(|workload| closed_entry(cluster, replicas, workload, &down));
+    all.splice(..0, closed.map(|phrase| hit(Topic::Other, phrase)));
     all.extend(other_pods(cluster, replicas, &down));
     all
 }
@@ -160,6 +163,32 @@ fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&Ob
         return Some(record.without.phrase());
     }
     Some(phrase!("{name} is down. {loss}", "{name} 不可用。{loss}", name = record.name, loss = record.without.phrase()))
+}
+
+/// The way in from outside that a workload without a ready pod closes. Only names join them, so the sentence hedges.
+fn closed_entry(cluster: &Cluster, replicas: &Replicas<'_>, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
+    let pod = workload.pods.first().filter(|pod| is_in_whole_list(cluster, pod))?;
+    let service = replicas.exposing(pod)?;
+    let whole = WorkloadId::around(pod);
+    let mut members = cluster.pods_related(whole.namespace(), whole.name()).filter(|member| whole.has_pod(member) && !member.is_over());
+    if members.any(|member| member.is_ready() != Some(false) && !down.contains(&&member.id)) {
+        return None;
+    }
+    let (name, ports) = (&service.id.name, node_ports(service));
+    if service.at("spec.type")?.value == "LoadBalancer" {
+        return Some(phrase!(
+            "The load balancer of Service {name} is probably down.",
+            "Service {name} 的负载均衡器很可能不可用。",
+            name = name
+        ));
+    }
+    let port = ports.split(", ").next().filter(|port| !port.is_empty())?;
+    Some(phrase!(
+        "Port {port} of Service {name} is probably down.",
+        "Service {name} 的端口 {port} 很可能不可用。",
+        name = name,
+        port = port
+    ))
 }
 
 /// Whether the text would show the other replicas of a pod. A table without its command and its namespace counts if it is not short.

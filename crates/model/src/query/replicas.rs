@@ -1,14 +1,16 @@
 //! The pods of each workload and Service, looked up by one of them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 
 use porthole_base::kind::Kind;
 use porthole_base::order::SharedSort;
 
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Other};
 use crate::identity::WorkloadId;
 use crate::object_ref::ObjectRef;
 use crate::pod::Pod;
+use crate::query::namesakes::{self, ByWorkload};
 use crate::spec::Selector;
 
 /// The selector of a Service or budget, if the text shows one with requirements.
@@ -41,6 +43,7 @@ pub struct Replicas<'a> {
     workloads: Option<Workloads<'a>>,
     services: Vec<Serving<'a>>,
     services_of: BTreeMap<&'a ObjectRef, Vec<usize>>,
+    exposed: OnceLock<ByWorkload>,
     /// How many pods should run but are not ready, or are on a silent node.
     pub unready: usize,
 }
@@ -64,7 +67,8 @@ impl<'a> Serving<'a> {
 impl<'a> Replicas<'a> {
     /// Finds the pods of all Services. Those of a workload are found on demand: an incident touches few in a large cluster.
     pub fn new(cluster: &'a Cluster) -> Self {
-        let mut res = Self { cluster, workloads: None, services: Vec::new(), services_of: BTreeMap::new(), unready: 0 };
+        let mut res =
+            Self { cluster, workloads: None, services: Vec::new(), services_of: BTreeMap::new(), exposed: OnceLock::new(), unready: 0 };
         let lost = cluster.nodes.values().filter(|node| cluster.is_lost(node)).flat_map(|node| cluster.pods_on(&node.id.name));
         let unready = cluster.noteworthy_pods().chain(lost).filter(|pod| !pod.is_over() && cluster.is_serving(pod) != Some(true));
         res.unready = unready.map(|pod| &pod.id).collect::<BTreeSet<_>>().len();
@@ -110,6 +114,12 @@ impl<'a> Replicas<'a> {
     pub fn services_of(&self, pods: &BTreeSet<&ObjectRef>) -> Vec<&Serving<'a>> {
         let at: BTreeSet<usize> = pods.iter().filter_map(|pod| self.services_of.get(*pod)).flatten().copied().collect();
         at.iter().filter_map(|at| self.services.get(*at)).collect()
+    }
+
+    /// A Service that is reachable from outside the cluster, and has the name of a pod's workload.
+    pub fn exposing(&self, pod: &Pod) -> Option<&'a Other> {
+        let all = self.exposed.get_or_init(|| namesakes::exposed(self.cluster));
+        self.cluster.others.get(all.get(&(pod.id.namespace.clone(), WorkloadId::around(pod).name().to_owned()))?)
     }
 }
 

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use porthole_base::kind::Kind;
 use porthole_model::cluster::Cluster;
 use porthole_model::identity::groups::{Workload, Workloads, workloads_in};
+use porthole_model::query::namesakes::WORKLOAD_ENDINGS;
 use porthole_model::records::record_of_pod;
 
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::group;
 use crate::diagram::map::cards::pods_of;
 use crate::diagram::map::inventory::{Inventory, Item};
-use crate::diagram::map::services::WORKLOAD_ENDINGS;
 use crate::health::{Ranked, Readiness, pod_health};
 use crate::scene::{Caption, Health, Symbol};
 

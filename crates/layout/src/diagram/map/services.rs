@@ -8,6 +8,8 @@ use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Other;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_model::query::namesakes::{is_mismatch, likely_names, stem};
+use porthole_model::query::ports::{node_ports, ports};
 use porthole_model::query::services::is_external_name;
 
 use crate::diagram::card::ObjectCard;
@@ -19,31 +21,29 @@ use crate::health::{Ranked, object_health};
 use crate::objects::object_ref;
 use crate::scene::{Caption, Health, Symbol};
 use crate::traffic::behind::{Behind, Index};
-use crate::traffic::ports::{node_ports, ports};
 
-/// Endings that only repeat the kind of an object.
-const SERVICE_ENDINGS: [&str; 4] = ["-service", "-svc", "-srv", "-headless"];
-pub(super) const WORKLOAD_ENDINGS: [&str; 5] = ["", "-deployment", "-deploy", "-depl", "-app"];
 const MAX_PORTS: usize = 2;
 
 pub(super) fn add(all: &mut Inventory, report: &Ranked<'_>) {
     let index = Index::new(report);
     let (mut with_workloads, mut with_applications) = (BTreeSet::new(), BTreeSet::new());
-    let mut stores: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    let mut by_name: BTreeMap<(String, String), usize> = BTreeMap::new();
     for (at, item) in all.items.iter().enumerate() {
         with_workloads.insert(item.namespace.clone());
         if item.layer == Layer::Application {
             with_applications.insert(item.namespace.clone());
         }
-        if matches!(item.card.symbol, Symbol::Database | Symbol::Queue) {
-            stores.entry(item.namespace.clone()).or_default().push(at);
+        if item.card.symbol.is_workload() && item.card.symbol != Symbol::Job {
+            by_name.insert((item.namespace.clone(), item.card.title().to_owned()), at);
         }
     }
+    // A name is not known to be the only one where other workloads are merely counted.
+    let partial: BTreeSet<&String> = all.items.iter().filter(|item| !item.counted.is_empty()).map(|item| &item.namespace).collect();
+    by_name.retain(|(namespace, _), _| !partial.contains(namespace));
     for service in report.cluster.others_of(&Kind::Service) {
         let namespace = service.id.namespace.as_deref().unwrap_or_default();
         let behind = workloads_behind(all, report, &index, service);
-        let stores = stores.get(namespace).map_or(&[][..], Vec::as_slice);
-        let namesake = if behind.is_empty() && !is_external_name(service) { namesake(all, report, service, stores) } else { None };
+        let namesake = if behind.is_empty() && !is_external_name(service) { namesake(all, report, service, &by_name) } else { None };
         let at = if let ([only], _) | (_, Some(only)) = (behind.as_slice(), &namesake) {
             *only
         } else {
@@ -87,37 +87,24 @@ fn workloads_behind(all: &Inventory, report: &Ranked<'_>, index: &Index<'_>, ser
     found.into_iter().filter(|at| all.items.get(*at).is_some_and(|item| !item.is_hook)).collect()
 }
 
-/// Tables do not show both selectors and labels. The workload with the name of a Service is then its likely target, and so is the only
-/// one of the `stores` whose name continues that of the Service.
-fn namesake(all: &Inventory, report: &Ranked<'_>, service: &Other, stores: &[usize]) -> Option<usize> {
-    let name = service.id.name.as_str();
-    let named = |name: &str| {
-        let card = |kind: Kind| all.index.get(&object_ref(kind, service.id.namespace.as_deref(), name));
+/// The workload with a likely name. Otherwise the only one whose name continues that of the Service: a store for the name of a store
+/// (`redis` and `redis-master`), or an application for a name with an ending (`iris-service` and `iris-classifier`).
+fn namesake(all: &Inventory, report: &Ranked<'_>, service: &Other, by_name: &BTreeMap<(String, String), usize>) -> Option<usize> {
+    let namespace = service.id.namespace.as_deref();
+    let named = |name: &String| {
+        let card = |kind: Kind| all.index.get(&object_ref(kind, namespace, name));
         [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Pod].into_iter().find_map(card)
     };
-    let is_mismatch = report.cluster.graph.selection(&service.id).is_some_and(|reference| reference.broken().is_some());
-    let exact = named(name);
-    if exact.is_some() || is_mismatch {
-        return exact;
+    let likely = likely_names(&report.cluster, service).iter().find_map(named);
+    let (stem, is_of_store) = (stem(service), symbol::of_name(stem(service)).is_some());
+    if likely.is_some() || is_mismatch(&report.cluster, service) || !is_of_store && stem == service.id.name {
+        return likely;
     }
-    let stem = SERVICE_ENDINGS.iter().find_map(|ending| name.strip_suffix(ending)).unwrap_or(name);
-    if let Some(similar) = WORKLOAD_ENDINGS.iter().find_map(|ending| named(&[stem, ending].concat())) {
-        return Some(similar);
-    }
-    if let Some(without_prefix) = without_shared_prefix(report, service, stem).and_then(named) {
-        return Some(without_prefix);
-    }
-    let prefix = format!("{}-", Some(stem).filter(|stem| symbol::of_name(stem).is_some())?);
-    let mut longer = stores.iter().copied().filter(|at| all.items.get(*at).is_some_and(|item| item.card.title().starts_with(&prefix)));
+    let is_store = |at: usize| all.items.get(at).is_some_and(|item| matches!(item.card.symbol, Symbol::Database | Symbol::Queue));
+    // The dot follows the dash in ASCII.
+    let [first, last] = ['-', '.'].map(|end| (namespace.unwrap_or_default().to_owned(), format!("{stem}{end}")));
+    let mut longer = by_name.range(first..last).map(|(_, at)| *at).filter(|at| is_store(*at) == is_of_store);
     longer.next().filter(|_| longer.next().is_none())
-}
-
-/// A name without the first word, if that is the namespace's name or begins the name of another Service too.
-fn without_shared_prefix<'a>(report: &Ranked<'_>, service: &Other, name: &'a str) -> Option<&'a str> {
-    let (first, rest) = name.split_once('-')?;
-    let namespace = service.id.namespace.as_deref();
-    let is_shared = || report.cluster.others_starting(&Kind::Service, namespace, &format!("{first}-")).nth(1).is_some();
-    (namespace == Some(first) || is_shared()).then_some(rest)
 }
 
 pub(super) fn attach(report: &Ranked<'_>, card: &mut ObjectCard, service: &Other) {

@@ -5,6 +5,7 @@ use porthole_base::phrase;
 use porthole_model::identity::groups::workloads_in;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
+use porthole_model::query::ports::node_ports;
 
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{pod_part, words};
@@ -14,7 +15,6 @@ use crate::diagram::map::inventory::{Inventory, Item};
 use crate::diagram::map::services::attach;
 use crate::health::Ranked;
 use crate::scene::{Caption, Health, Symbol};
-use crate::traffic::ports::node_ports;
 
 /// For an inventory without a focus.
 pub(in crate::diagram) fn unfold(all: &mut Inventory, report: &Ranked<'_>, namespace: &str) {

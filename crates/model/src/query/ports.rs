@@ -1,9 +1,9 @@
 //! The ports of a Service, from any output format.
 
-use porthole_model::cluster::Other;
+use crate::cluster::Other;
 
 /// Its own ports: `80, 53/UDP`.
-pub(crate) fn ports(it: &Other) -> Option<String> {
+pub fn ports(it: &Other) -> Option<String> {
     let all: Vec<String> = if let Some(cell) = it.column("spec.ports") {
         cell.value.split(',').map(|it| own(it).0).collect()
     } else if let Some(line) = it.label("spec.ports") {
@@ -17,7 +17,7 @@ pub(crate) fn ports(it: &Other) -> Option<String> {
 }
 
 /// The ports that it opens on every node.
-pub(crate) fn node_ports(it: &Other) -> String {
+pub fn node_ports(it: &Other) -> String {
     let of_cell = it.column("spec.ports").map(|cell| cell.value.split(',').filter_map(|it| own(it).1).collect::<Vec<_>>());
     let of_line = || {
         it.at("summary.nodePort")
