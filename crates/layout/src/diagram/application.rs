@@ -4,6 +4,7 @@
 
 mod containers;
 mod history;
+mod listed;
 mod neighbours;
 mod panel;
 mod reason;
@@ -86,8 +87,11 @@ pub(super) fn draw(report: &Ranked<'_>, inventory: &Inventory, focus: &Focus<'_>
     let differences = Strip(replicas::differences(&subject));
     // A file has no spare room to fill, and is easily passed on.
     let history = Strip(history::panel(&subject).filter(|_| room.h.is_finite()));
-    let mut scene =
-        stacked(&[&application, &reason, &differences, &history, &Line::other_workloads(others, &above), &Line::note(report, focus)], room);
+    let pods = Strip(listed::panel(&subject));
+    let mut scene = stacked(
+        &[&application, &reason, &differences, &history, &pods, &Line::other_workloads(others, &above), &Line::note(report, focus)],
+        room,
+    );
     connect(&mut scene, application.left.iter().chain(&application.right).filter_map(|panel| panel.wire.clone()).collect());
     Some(scene)
 }

@@ -16,6 +16,7 @@ use porthole_model::quantity::milli;
 use porthole_model::query::pods::pod_status;
 use porthole_model::spec::{ContainerPort, Node};
 
+use crate::diagram::application::listed;
 use crate::diagram::application::panel::Panel;
 use crate::diagram::application::replicas::requests;
 use crate::diagram::application::subject::Subject;
@@ -33,7 +34,8 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
     containers.order_by_key(|container| !container.init);
     let mut panels: Vec<Panel> = containers.iter().map(|container| panel(subject, container)).collect();
     if panels.is_empty() {
-        panels.push(Panel::new(ObjectCard::new(subject.part("-"), subject.item.card.name.clone(), Symbol::Workload)));
+        let card = ObjectCard::new(subject.part("-"), subject.item.card.name.clone(), Symbol::Workload);
+        panels.push(Panel { settings: subject.pod.as_deref().map_or_default(listed::times), ..Panel::new(card) });
     }
     // One container stands for the pod, and has the numbers of the steps.
     let speaker = subject.message.as_ref().and_then(|message| message.program);
