@@ -215,6 +215,12 @@
       talks: [kube-apiserver]
       en: [manages Elastic Stack, Deploys and configures Elastic Stack from custom resources., Configuration changes are not applied.]
       zh: [管理 Elastic Stack, 根据自定义资源部署并配置 Elastic Stack。, 配置变更不会生效。]
+    - names: [curator]
+      name: Elasticsearch Curator
+      standalone: true
+      source: elastic/curator README.rst
+      en: [deletes old indices, 'Runs on a schedule to delete, close or back up old Elasticsearch indices.', Old indices stay and can fill the disks.]
+      zh: [清理旧索引, 定时删除、关闭或备份 Elasticsearch 的旧索引。, 旧索引不再清理，可能占满磁盘。]
   kinds:
     - {kind: Elasticsearch, group: elasticsearch.k8s.elastic.co, en: Declares an Elasticsearch cluster and its nodes., zh: 声明 Elasticsearch 集群及其节点。}
 - id: kibana

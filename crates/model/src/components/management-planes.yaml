@@ -3,7 +3,7 @@
   name: Kubernetes Dashboard
   role: Management
   placement: replicas
-  prefixes: [kubernetes-dashboard, dashboard-metrics-scraper, kubernetes-dashboard-api, kubernetes-dashboard-web, kubernetes-dashboard-auth, kubernetes-dashboard-kong]
+  prefixes: [kubernetes-dashboard, dashboard-metrics-scraper, kubernetes-metrics-scraper, kubernetes-dashboard-api, kubernetes-dashboard-web, kubernetes-dashboard-auth, kubernetes-dashboard-kong]
   namespaces: [kubernetes-dashboard]
   source: kubernetes/dashboard DEVELOPMENT.md
   talks: [kube-apiserver]

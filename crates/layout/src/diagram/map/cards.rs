@@ -9,7 +9,7 @@ use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::{Placement, Role};
 use porthole_model::identity::groups::Workload;
-use porthole_model::identity::without_ids;
+use porthole_model::identity::{Basis, without_ids};
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::PartId;
 use porthole_model::pod::Pod;
@@ -23,7 +23,7 @@ use crate::diagram::chips::words;
 use crate::diagram::map::symbol;
 use crate::health::{Ranked, Readiness, object_health, pod_health};
 use crate::objects::{pod_image, ready_health, template_image};
-use crate::scene::{Caption, Drawn, Health};
+use crate::scene::{Caption, Drawn, Health, Symbol};
 use crate::traffic::routes::{hosts, is_way_in};
 
 /// A workload's card lists this many pods, the least healthy first.
@@ -60,7 +60,10 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef
         None => owners.first().and_then(|id| report.cluster.record_of(id)),
     };
     let image = pods.first().and_then(|pod| pod_image(pod)).or_else(|| draft.listed.and_then(template_image));
-    card.symbol = symbol::of_workload(id, image, card.record);
+    // A cut name can look like that of a Deployment, but only a task completes and is not replaced.
+    let is_task =
+        draft.owner.basis == Basis::Guessed && pods.iter().all(|pod| report.has_finished(pod)) && pods.iter().any(|pod| pod.is_completed());
+    card.symbol = if is_task { Symbol::Job } else { symbol::of_workload(id, image, card.record) };
     card.health = owners.iter().fold(card.health, |health, id| object_health(report, id, health));
     if pods.len() > MAX_PODS {
         pods.sort_by_cached_key(|pod| Reverse(pod_health(report, pod)));
