@@ -6,8 +6,11 @@ use crate::ingest::clean::indent;
 use crate::parse::describe::keys::{CONTAINER, STATE, split_key};
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::{shows_failure, stray_line, unused_failure};
+use crate::parse::objects::yaml_manifest::is_omission;
 use crate::parse::outline::Field;
 
+/// The indentation of a container's name.
+const NAME_DEPTH: usize = 2;
 /// The indentation of a container's fields.
 const CONTAINER_DEPTH: usize = 4;
 /// How many stray lines in a row are skipped.
@@ -34,6 +37,18 @@ pub(super) fn remove_stray_lines(lines: &mut [String], spans: &[Span], base: usi
         }
     }
     first.map(|span| Issue { span: *span, message: stray_line() })
+}
+
+/// Blanks the indented marks of an omission before the name of a container or a volume. They would be taken for its parent.
+pub(super) fn remove_omissions(lines: &mut [String], base: usize) {
+    let mut is_before_name = false;
+    for line in lines.iter_mut().rev() {
+        if is_before_name && (base + 1..=base + NAME_DEPTH).contains(&indent(line)) && !line.contains(':') && is_omission(line) {
+            line.clear();
+        } else {
+            is_before_name = indent(line) == base + NAME_DEPTH && line.trim_end().ends_with(':');
+        }
+    }
 }
 
 /// An issue for the first failure of a pod that is not the state of one of its containers.

@@ -251,8 +251,8 @@ const IDENTIFYING_KEYS: &[(&str, &[&str])] = &[
     ("pods", &["Node", "IP"]),
     ("pods", &["Node", "Start Time"]),
     // Workloads list their containers below `Pod Template`.
-    ("pods", &["Status", "Containers"]),
-    ("pods", &["Status", "Init Containers"]),
+    ("pods", &["Containers"]),
+    ("pods", &["Init Containers"]),
 ];
 
 /// The resource, from the fields of a description.

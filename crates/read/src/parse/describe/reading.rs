@@ -9,7 +9,7 @@ use porthole_base::strings::is_name;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::common::Common;
-use crate::parse::describe::damage::{misplaced_failure, remove_stray_lines};
+use crate::parse::describe::damage::{misplaced_failure, remove_omissions, remove_stray_lines};
 use crate::parse::describe::keys::{CONTAINER, SECOND, TOP, is_heartbeats, resource_from_fields, split_key};
 use crate::parse::describe::unflatten::{is_flat, unflatten};
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
@@ -175,6 +175,7 @@ impl DescribeReading {
         let spans = std::mem::take(&mut self.spans);
         let was_flat = is_flat(&lines, self.base);
         let mut lines = if was_flat { unflatten(&lines) } else { lines };
+        remove_omissions(&mut lines, self.base);
         let stray = remove_stray_lines(&mut lines, &spans, self.base);
         let fields = outline(lines.iter().map(String::as_str).zip(spans.iter().copied()));
         let fragment = std::mem::take(&mut self.fragment);
