@@ -78,6 +78,37 @@ fn a_way_in_from_outside_is_probably_down_with_the_workload_of_its_name() {
 }
 
 #[test]
+fn a_table_says_what_is_down() {
+    for (rows, expected) in [
+        ("crane 0/1 CrashLoopBackOff 12 40m\ntally 1/1 Running 0 40m", Some("shop/crane is down: the list has no replica of it.")),
+        ("crane-a 0/1 CrashLoopBackOff 12 40m\ncrane-b 1/1 Running 0 40m", None),
+    ] {
+        let [hit, ..] = impact(&format!("$ kubectl get pods -n shop\nNAME READY STATUS RESTARTS AGE\n{rows}\n"));
+        assert_eq!(hit.first().map(String::as_str), expected, "{rows}");
+    }
+}
+
+#[test]
+fn each_failing_agent_counts_as_a_node() {
+    for (agent, expected) in
+        [("kube-flannel-ds", "New pods on 2 nodes may get no network."), ("kube-proxy", "Services may be unreachable from 2 nodes.")]
+    {
+        let rows = format!(
+            "{agent}-x2x4z 0/1 CrashLoopBackOff 14 46m\n{agent}-b7n9q 0/1 CrashLoopBackOff 14 46m\n{agent}-k8wzt 1/1 Running 0 60m"
+        );
+        let [hit, ..] = impact(&format!("NAME READY STATUS RESTARTS AGE\n{rows}\n"));
+        assert!(hit.iter().any(|line| line == expected), "{hit:?}");
+    }
+}
+
+#[test]
+fn dns_comes_first_among_the_workloads_of_one_finding() {
+    let rows = ["coredns", "crane", "tally", "tide"].map(|name| format!("{name}-5d8f7c6b94-x2x4z 0/1 Pending 0 78m\n"));
+    let [hit, ..] = impact(&format!("NAME READY STATUS RESTARTS AGE\n{}", rows.concat()));
+    assert_eq!(hit[0], "Cluster DNS is down: no DNS pod is ready.");
+}
+
+#[test]
 fn completed_and_healthy_pods_are_not_affected() {
     let text = "$ kubectl get pods -n shop\n\
         NAME                   READY   STATUS             RESTARTS      AGE\n\

@@ -38,6 +38,13 @@ fn first(effects: &[Effect]) -> Option<usize> {
     short.min_by_key(|(_, effect)| (effect.number.is_none(), !effect.is_impact)).map(|(at, _)| at)
 }
 
+/// The first sentence of the impact that is short, for an incident whose effects are all too long.
+fn short_hit(app: &App, incident: &Incident) -> Option<Effect> {
+    let sentence = incident.hit.iter().map(|sentence| app.p(sentence)).find(|sentence| columns(first_clause(sentence)) <= TWO_LINES)?;
+    let text = first_clause(&sentence);
+    Some(Effect { number: None, line: step("", &[], prose(text)), columns: columns(text), is_impact: true, is_certain: true })
+}
+
 fn title(effects: &[Effect]) -> Text {
     if effects.iter().any(|effect| effect.is_certain) { BREAKS } else { MAY_BREAK }
 }
@@ -50,6 +57,7 @@ pub(super) fn short_steps(app: &App, index: usize, incident: &Incident) -> (Html
     let mut rows = impact_rows(incident, Rows::First);
     rows.retain(|row| !row.is_hit());
     let still_works = incident.still_works.first().map(|sentence| app.p(sentence)).filter(|sentence| columns(sentence) <= TWO_LINES);
+    let first = first.or_else(|| short_hit(app, incident));
     let above = match (first, still_works) {
         (Some(first), _) => {
             html! { <ol class="chain is-short" aria-label={app.t(title(std::slice::from_ref(&first)))}>{ first.line.clone() }</ol> }

@@ -1,5 +1,7 @@
 //! The impact of an incident in words: what is down, what still works, and what one more failure would do.
 
+mod losses;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::i18n::Phrase;
@@ -8,14 +10,12 @@ use porthole_base::order::SharedSort;
 use porthole_base::phrase;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
-use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{on_lost_node, pod_names, pod_status};
-use porthole_model::query::ports::node_ports;
 use porthole_model::query::replicas::{Replicas, Serving};
-use porthole_model::records::Record;
 
+use self::losses::{closed_entry, only_pod, without_add_on, without_agents, without_dns};
 use crate::families::hanging::of_stateful_set;
 use crate::rank::{is_not_ready, pods_down};
 use crate::render::dependents;
@@ -24,9 +24,6 @@ use crate::result::finding::{Finding, Severity};
 
 /// How many workloads and Services are named.
 const MAX_NAMED: usize = 3;
-
-/// A shorter table may be the result of `grep`.
-const MIN_WHOLE_TABLE: usize = 4;
 
 /// Maximum number of affected callers and routes that an incident lists.
 const MAX_AFFECTED: usize = 60;
@@ -116,6 +113,10 @@ fn statements(
     }
     let mut workloads = replicas.workloads_of(&down);
     workloads.order_by_key(tier_of);
+    // DNS may be one of many workloads in a finding, and every application needs it.
+    if !has_hit && members.len() == 1 && workloads.len() > 1 {
+        all.extend(without_dns(cluster, &down).map(|phrase| hit(Topic::Other, phrase)));
+    }
     // The finding itself names a single pod.
     let mut count = (down.len() > 1).then(|| hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
     // The state of a single workload says more than a count of its pods.
@@ -124,6 +125,10 @@ fn statements(
     let loss = workloads.iter().find_map(|workload| without_add_on(cluster, workload, &down, is_unsaid));
     let mut loss = loss.map(|phrase| hit(Topic::Other, phrase));
     all.extend(loss.take_if(|_| is_unsaid));
+    all.extend(
+        workloads.first().filter(|_| is_unsaid).and_then(|agent| without_agents(agent, &down)).map(|phrase| hit(Topic::Other, phrase)),
+    );
+    let of_add_on = all.len();
     all.extend(of_workloads(&workloads, &down).into_iter().chain(loss).chain(count));
     services.order_by_key(|it| tier_of(it));
     for service in services.into_iter().take(MAX_NAMED) {
@@ -131,81 +136,13 @@ fn statements(
         let phrase = phrase!("Service {name} is down: it has no ready pods.", "Service {name} 不可用：后端没有就绪的 Pod。", name = name);
         all.push(hit(Topic::Other, phrase));
     }
-    if is_unsaid && all.is_empty() {
+    if is_unsaid && all.len() == of_add_on {
         all.extend(workloads.first().and_then(|workload| only_pod(cluster, workload)).map(|phrase| hit(Topic::Other, phrase)));
     }
     let closed = workloads.iter().find_map(|workload| closed_entry(cluster, replicas, workload, &down));
     all.splice(..0, closed.map(|phrase| hit(Topic::Other, phrase)));
     all.extend(other_pods(cluster, replicas, &down));
     all
-}
-
-/// What the cluster loses with an add-on that has no ready pod. The rules for the control plane, DNS and the pod network usually say that
-/// themselves, unless it `is_unsaid`.
-fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>, is_unsaid: bool) -> Option<Phrase> {
-    let pod = workload.pods.first()?;
-    let role = pod.component.as_ref()?.role;
-    let has_own_rules = role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy);
-    // An agent serves only its own node, so the others do not replace it.
-    let is_agent = matches!(role, Role::Cni | Role::KubeProxy);
-    if has_own_rules && !is_unsaid || !is_agent && !workload.ready(down).is_empty() {
-        return None;
-    }
-    let record = cluster.record_of(&pod.id).filter(|_| is_in_whole_list(cluster, pod))?;
-    // A pod that is none of the known parts of a product has the product's record. The product is not down while another part runs.
-    let is_same = |own: &Record| own.id == record.id || record.parts.iter().any(|part| part.id == own.id);
-    let replaces_it = |other: &Pod| !down.contains(&&other.id) && cluster.record_of(&other.id).is_some_and(is_same);
-    if !is_agent && cluster.pods_of(role).any(replaces_it) {
-        return None;
-    }
-    // The headline of an incident about one workload has named it.
-    if is_unsaid {
-        return Some(record.without.phrase());
-    }
-    Some(phrase!("{name} is down. {loss}", "{name} 不可用。{loss}", name = record.name, loss = record.without.phrase()))
-}
-
-/// The way in from outside that a workload without a ready pod closes. Only names join them, so the sentence hedges.
-fn closed_entry(cluster: &Cluster, replicas: &Replicas<'_>, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
-    let pod = workload.pods.first().filter(|pod| is_in_whole_list(cluster, pod))?;
-    let service = replicas.exposing(pod)?;
-    let whole = WorkloadId::around(pod);
-    let mut members = cluster.pods_related(whole.namespace(), whole.name()).filter(|member| whole.has_pod(member) && !member.is_over());
-    if members.any(|member| member.is_ready() != Some(false) && !down.contains(&&member.id)) {
-        return None;
-    }
-    let (name, ports) = (&service.id.name, node_ports(service));
-    if service.at("spec.type")?.value == "LoadBalancer" {
-        return Some(phrase!(
-            "The load balancer of Service {name} is probably down.",
-            "Service {name} 的负载均衡器很可能不可用。",
-            name = name
-        ));
-    }
-    let port = ports.split(", ").next().filter(|port| !port.is_empty())?;
-    Some(phrase!(
-        "Port {port} of Service {name} is probably down.",
-        "Service {name} 的端口 {port} 很可能不可用。",
-        name = name,
-        port = port
-    ))
-}
-
-/// Whether the text would show the other replicas of a pod. A table without its command and its namespace counts if it is not short.
-fn is_in_whole_list(cluster: &Cluster, pod: &Pod) -> bool {
-    let is_long_table = pod.id.namespace.is_none() && pod.printed_age_secs().is_some() && cluster.pods.len() >= MIN_WHOLE_TABLE;
-    is_long_table || cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some()
-}
-
-/// A workload is down with its only pod, if a whole list shows that it has no other.
-fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phrase> {
-    let [pod] = workload.pods.as_slice() else { return None };
-    let owner = WorkloadId::around(pod);
-    let name = if workload.name.contains('/') { ObjectRef::path(owner.namespace(), owner.name()) } else { owner.name().to_owned() };
-    let is_replica = matches!(owner.kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
-    let is_listed = is_in_whole_list(cluster, pod);
-    (is_replica && is_listed && pod.is_ready() == Some(false))
-        .then(|| phrase!("{name} is down: its only listed pod is not ready.", "{name} 不可用：列表中它唯一的 Pod 未就绪。", name = name))
 }
 
 /// Pods that were never created are in no list, so only their controller shows the loss.

@@ -1,0 +1,122 @@
+//! What is lost with a workload: the work of an add-on, a way in from outside, or the workload itself.
+
+use std::collections::BTreeSet;
+
+use porthole_base::i18n::Phrase;
+use porthole_base::kind::Kind;
+use porthole_base::phrase;
+use porthole_model::cluster::Cluster;
+use porthole_model::component::Role;
+use porthole_model::identity::WorkloadId;
+use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
+use porthole_model::query::ports::node_ports;
+use porthole_model::query::replicas::{Replicas, Serving};
+use porthole_model::records::Record;
+
+/// A shorter table may be the result of `grep`.
+const MIN_WHOLE_TABLE: usize = 4;
+
+pub(super) fn without_dns(cluster: &Cluster, down: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
+    let mut pods = cluster.pods_of(Role::Dns).filter(|pod| !pod.is_over()).peekable();
+    let is_down = is_in_whole_list(cluster, pods.peek()?) && pods.all(|pod| down.contains(&&pod.id));
+    is_down.then(|| phrase!("Cluster DNS is down: no DNS pod is ready.", "集群 DNS 不可用：没有就绪的 DNS Pod。"))
+}
+
+/// What the cluster loses with an add-on that has no ready pod. The rules for the control plane, DNS and the pod network usually say that
+/// themselves, unless it `is_unsaid`.
+pub(super) fn without_add_on(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>, is_unsaid: bool) -> Option<Phrase> {
+    let pod = workload.pods.first()?;
+    let role = pod.component.as_ref()?.role;
+    let has_own_rules = role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy);
+    // An agent serves only its own node, so the others do not replace it.
+    let is_agent = matches!(role, Role::Cni | Role::KubeProxy);
+    if has_own_rules && !is_unsaid || !is_agent && !workload.ready(down).is_empty() {
+        return None;
+    }
+    let record = cluster.record_of(&pod.id).filter(|_| is_in_whole_list(cluster, pod))?;
+    // A pod that is none of the known parts of a product has the product's record. The product is not down while another part runs.
+    let is_same = |own: &Record| own.id == record.id || record.parts.iter().any(|part| part.id == own.id);
+    let replaces_it = |other: &Pod| !down.contains(&&other.id) && cluster.record_of(&other.id).is_some_and(is_same);
+    if !is_agent && cluster.pods_of(role).any(replaces_it) {
+        return None;
+    }
+    // The headline of an incident about one workload has named it.
+    if is_unsaid {
+        return Some(record.without.phrase());
+    }
+    Some(phrase!("{name} is down. {loss}", "{name} 不可用。{loss}", name = record.name, loss = record.without.phrase()))
+}
+
+/// Each pod of a network agent serves one node.
+pub(super) fn without_agents(workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
+    let n = workload.pods.iter().filter(|pod| down.contains(&&pod.id)).count();
+    match workload.pods.first()?.component.as_ref()?.role {
+        Role::Cni => Some(phrase!("New pods on {n} ‹node|nodes› may get no network.", "{n} 个节点上的新 Pod 可能没有网络。", n = n)),
+        Role::KubeProxy => {
+            Some(phrase!("Services may be unreachable from {n} ‹node|nodes›.", "从 {n} 个节点可能无法访问 Service。", n = n))
+        }
+        _ => None,
+    }
+}
+
+/// The way in from outside that a workload without a ready pod closes. Only names join them, so the sentence hedges.
+pub(super) fn closed_entry(
+    cluster: &Cluster,
+    replicas: &Replicas<'_>,
+    workload: &Serving<'_>,
+    down: &BTreeSet<&ObjectRef>,
+) -> Option<Phrase> {
+    let pod = workload.pods.first().filter(|pod| is_in_whole_list(cluster, pod))?;
+    let service = replicas.exposing(pod)?;
+    let whole = WorkloadId::around(pod);
+    let mut members = cluster.pods_related(whole.namespace(), whole.name()).filter(|member| whole.has_pod(member) && !member.is_over());
+    if members.any(|member| member.is_ready() != Some(false) && !down.contains(&&member.id)) {
+        return None;
+    }
+    let (name, ports) = (&service.id.name, node_ports(service));
+    if service.at("spec.type")?.value == "LoadBalancer" {
+        return Some(phrase!(
+            "The load balancer of Service {name} is probably down.",
+            "Service {name} 的负载均衡器很可能不可用。",
+            name = name
+        ));
+    }
+    let port = ports.split(", ").next().filter(|port| !port.is_empty())?;
+    Some(phrase!(
+        "Port {port} of Service {name} is probably down.",
+        "Service {name} 的端口 {port} 很可能不可用。",
+        name = name,
+        port = port
+    ))
+}
+
+/// Whether the text would show the other replicas of a pod. A table without its command and its namespace counts if it is not short.
+fn is_in_whole_list(cluster: &Cluster, pod: &Pod) -> bool {
+    let is_long_table = pod.id.namespace.is_none() && pod.printed_age_secs().is_some() && cluster.pods.len() >= MIN_WHOLE_TABLE;
+    is_long_table || cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some()
+}
+
+/// A workload is down with its only pod, if a whole list shows that it has no other.
+pub(super) fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phrase> {
+    let [pod] = workload.pods.as_slice() else { return None };
+    let owner = WorkloadId::around(pod);
+    let name = if workload.name.contains('/') { ObjectRef::path(owner.namespace(), owner.name()) } else { owner.name().to_owned() };
+    let is_replica = matches!(owner.kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
+    if !is_in_whole_list(cluster, pod) || pod.is_ready() != Some(false) {
+        return None;
+    }
+    if is_replica {
+        return Some(phrase!(
+            "{name} is down: its only listed pod is not ready.",
+            "{name} 不可用：列表中它唯一的 Pod 未就绪。",
+            name = name
+        ));
+    }
+    // An operator or a kubelet may give replicas any ending, so no other name may begin with the same word.
+    let is_bare = owner.kind() == Some(&Kind::Pod) && pod.component.is_none() && pod.printed_age_secs().is_some();
+    let stem = pod.id.name.split('-').next().unwrap_or_default();
+    let has_relative = || cluster.pods_starting(owner.namespace(), stem).nth(1).is_some();
+    (is_bare && !has_relative())
+        .then(|| phrase!("{name} is down: the list has no replica of it.", "{name} 不可用：列表中没有它的副本。", name = name))
+}
