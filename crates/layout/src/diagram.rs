@@ -7,6 +7,7 @@
 mod application;
 pub mod arrivals;
 mod backends;
+mod bystanders;
 mod card;
 pub mod chips;
 pub mod connections;
@@ -224,6 +225,7 @@ pub fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut Diagra
     let above_when = when.as_ref().map_or(room, |when| when.room_above(room));
     let finish = |mut scene: Scene| {
         letters::add(&mut scene, focus);
+        bystanders::make_neutral(&mut scene, report, focus);
         if let Some(when) = &when {
             last_band::add(when, &mut scene, room);
         } else if room.h.is_finite() && Level::of_scene(&scene) == Some(Level::Cluster) {

@@ -218,6 +218,10 @@ impl Map {
 
     fn new(all: &Inventory, focus: &Focus<'_>, mut heading: Part, namespace: &str, own: &[usize], members: &[usize]) -> Self {
         let selection = Selection { has_titles: true, ..Selection::new(all, namespace, members, focus) };
+        let is_product = matches!(&heading.id, PartId::Group { by, .. } if by == "product");
+        // The name of a namespace or a product often is the prefix.
+        let prefix = selection.prefix.as_deref().filter(|prefix| !namespace.contains(prefix.trim_end_matches('-')) && !is_product);
+        heading.add_details(prefix.map(|prefix| words(phrase!("names without {prefix}", "名称省略了 {prefix}", prefix = prefix))));
         heading.add_details(panel::summary(own.iter().filter_map(|at| all.items.get(*at)).map(|item| &**item)));
         let elsewhere = all.items.iter().enumerate().filter(|(at, _)| members.binary_search(at).is_err()).map(|(_, item)| &**item);
         let is_unfolded = focus.request.height == 0 || ["workloads", "victims"].iter().any(|by| focus.is_opened(&group(by, namespace)));

@@ -7,7 +7,7 @@ use porthole_base::kind::Kind;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::Role;
 use porthole_model::object_ref::ObjectRef;
-use porthole_model::records::{drawn_role, record_named};
+use porthole_model::records::{Record, drawn_role, record_named};
 use porthole_model::scope::Reach;
 use porthole_model::topology::Presence;
 
@@ -129,8 +129,10 @@ fn lists_cluster(cluster: &Cluster) -> bool {
 /// The product of which all workloads are parts. On the cluster level, it would be the only card.
 fn only_product(inventory: &Inventory) -> Option<Level> {
     let workloads = inventory.positions(&|item| item.card.symbol.is_workload());
-    let first = inventory.items.get(*workloads.first()?).filter(|item| item.layer == Layer::AddOn)?;
-    let id = first.card.record?.product();
+    let products = || workloads.iter().filter_map(|at| inventory.items.get(*at)?.card.record).map(Record::product);
+    let first = inventory.items.get(*workloads.first()?).filter(|item| item.layer == Layer::AddOn)?.card.record?.product();
+    // A pod network has the name of its agent.
+    let id = products().find(|id| drawn_role(id) == Some(Role::Cni)).unwrap_or(first);
     (workloads.len() > 1 && areas::parts_of(inventory, id) == workloads).then(|| Level::Product(id.to_owned()))
 }
 

@@ -167,7 +167,7 @@ impl Overview {
         if wires.is_empty() && own.y <= whole.y {
             wires.push(labelled(&Components::id(), &frame, text!("runs", "运行")));
         }
-        if has_only_add_ons {
+        if has_only_add_ons || !areas::is_relied_on(&services) {
             return (scene, wires);
         }
         if rect_of(&self.namespaces.id()).is_some() {
@@ -249,11 +249,10 @@ impl Overview {
         }
         for end in &ends {
             wires.push(labelled(&Components::id(), end, text!("runs", "运行")));
-            wires.push(labelled(
-                end,
-                &below.title.id,
-                if *end == middle() { text!("rely on", "依赖") } else { text!("relies on", "依赖") },
-            ));
+            if areas::is_relied_on(&below) {
+                let label = if *end == middle() { text!("rely on", "依赖") } else { text!("relies on", "依赖") };
+                wires.push(labelled(end, &below.title.id, label));
+            }
         }
 
         let mut content = self.close.draw(0, width);

@@ -8,18 +8,20 @@ use crate::scene::{Mismatch, Symbol};
 
 const MIN_SHARING: usize = 3;
 
-pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) {
+/// Returns the prefix.
+pub(super) fn drop_shared_prefix(items: &mut [Shared<Item>]) -> Option<String> {
     let workloads = items.iter().filter(|item| item.card.symbol.is_workload() && !item.is_outside && item.layer != Layer::Core);
     let names: Vec<&str> = workloads.filter_map(|item| item.name()).collect();
     let mut reserved: Vec<&str> = items.iter().filter(|item| item.card.symbol == Symbol::Service).filter_map(|item| item.name()).collect();
     reserved.extend(items.iter().flat_map(|item| &item.callout).flat_map(Mismatch::ends).map(|end| end.value.as_str()));
-    let Some(prefix) = shared_prefix(&names, &reserved).map(str::to_owned) else { return };
+    let prefix = shared_prefix(&names, &reserved)?.to_owned();
     let words = u8::try_from(prefix.matches('-').count()).unwrap_or(0);
     for item in items.iter_mut().filter(|item| item.card.symbol != Symbol::Entry && !item.is_outside && item.layer != Layer::Core) {
         if item.name().is_some_and(|name| prefixes(name).any(|own| own == prefix)) {
             item.shared_words = words;
         }
     }
+    Some(prefix)
 }
 
 /// Of the prefixes that most names have, the one that saves most. No name may become another one, or one that is `reserved`.

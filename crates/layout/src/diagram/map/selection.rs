@@ -36,6 +36,8 @@ pub(in crate::diagram) struct Selection {
     pub has_titles: bool,
     /// Whether many cards surround an incident. Healthy ones are then folded before any name is cut.
     pub is_crowded: bool,
+    /// The beginning that its names leave out.
+    pub prefix: Option<String>,
 }
 
 impl Selection {
@@ -62,6 +64,7 @@ impl Selection {
             has_only_faults: focus.shows_only_faults(),
             has_titles: false,
             is_crowded: false,
+            prefix: None,
         };
         if focus.incident.is_some() && !focus.is_opened(&group("victims", namespace)) {
             selection.group_victims(focus);
@@ -74,7 +77,7 @@ impl Selection {
         }
         selection.sort();
         selection.fold(focus.is_opened(&group("workloads", namespace)));
-        names::drop_shared_prefix(&mut selection.items);
+        selection.prefix = names::drop_shared_prefix(&mut selection.items);
         if focus.incident.is_some() && selection.items.iter().any(|item| item.card.rank.is_some()) {
             for item in selection.items.iter_mut().take(MAX_OPENED).filter(|item| !item.card.matters()) {
                 // A row has no room to name another namespace.
