@@ -113,10 +113,11 @@ pub(super) fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phra
             name = name
         ));
     }
-    // An operator or a kubelet may give replicas any ending, so no other name may begin with the same word.
+    // An operator or a kubelet may give replicas any ending, so no other name may differ only in its last word.
     let is_bare = owner.kind() == Some(&Kind::Pod) && pod.component.is_none() && pod.printed_age_secs().is_some();
-    let stem = pod.id.name.split('-').next().unwrap_or_default();
-    let has_relative = || cluster.pods_starting(owner.namespace(), stem).nth(1).is_some();
+    let stem = pod.id.name.trim_end_matches(|letter: char| letter != '-');
+    let is_relative = |other: &Pod| other.id != pod.id && other.id.name.matches('-').count() == pod.id.name.matches('-').count();
+    let has_relative = || !stem.is_empty() && cluster.pods_starting(owner.namespace(), stem).any(is_relative);
     (is_bare && !has_relative())
         .then(|| phrase!("{name} is down: the list has no replica of it.", "{name} 不可用：列表中没有它的副本。", name = name))
 }

@@ -14,7 +14,7 @@ use crate::diagram::application::panel::Panel;
 use crate::diagram::application::subject::Subject;
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::words;
-use crate::health::pod_health;
+use crate::health::{Readiness, pod_health};
 use crate::scene::{Health, Setting, Symbol};
 
 const MAX_PODS: usize = 12;
@@ -22,12 +22,13 @@ const MAX_PODS: usize = 12;
 /// A line for each pod, the least healthy first. `None` for a single pod, whose card has its [`times`].
 pub(super) fn panel(subject: &Subject<'_>) -> Option<Panel> {
     subject.pod.as_ref().filter(|pod| pod.containers.is_empty() && pod.printed_age_secs().is_some())?;
-    let (report, count) = (subject.report, subject.item.card.count);
+    let report = subject.report;
     let all = subject.item.card.objects.iter().filter_map(|id| report.cluster.pods.get(id));
     let mut pods: Vec<&Pod> = all.filter(|pod| !report.has_finished(pod)).collect();
     if pods.len() < 2 {
         return None;
     }
+    let count = Readiness::of(report, pods.iter().copied());
     pods.order_by_key(|pod| Reverse(pod_health(report, pod)));
     let mut settings = Vec::new();
     for pod in pods.into_iter().take(MAX_PODS) {

@@ -11,7 +11,7 @@ use crate::traffic::routes::is_way_in;
 /// The default ports of `MySQL`, `PostgreSQL`, Redis, Cassandra, Memcached and `MongoDB`; and those of NATS, AMQP and Kafka.
 const DATABASE_PORTS: [&str; 6] = ["3306", "5432", "6379", "9042", "11211", "27017"];
 const QUEUE_PORTS: [&str; 3] = ["4222", "5672", "9092"];
-const MEMBER_ROLES: [&str; 6] = ["master", "primary", "replica", "replicas", "secondary", "slave"];
+const MEMBER_ROLES: [&str; 7] = ["data", "master", "primary", "replica", "replicas", "secondary", "slave"];
 
 pub(in crate::diagram) fn of_object(id: &ObjectRef) -> Symbol {
     match &id.kind {
@@ -45,6 +45,8 @@ pub(super) fn of_workload(id: &ObjectRef, image: Option<&str>, record: Option<&R
 /// A database or a queue, by a name or an image, as in `orders-db`, `postgres-main` and `postgres:16`.
 pub(super) fn of_name(name: &str) -> Option<Symbol> {
     let name = name.split(':').next()?;
+    // `redis-app` may be an application that uses Redis.
+    let name = ["-deployment", "-deploy", "-depl"].iter().find_map(|ending| name.strip_suffix(ending)).unwrap_or(name);
     let of_word = |word: &str| DATABASES.contains(&word).then_some(Symbol::Database).or(QUEUES.contains(&word).then_some(Symbol::Queue));
     // At the beginning, only the name of a product counts: `queue-master` reads a queue.
     let first = name.split(['-', '_']).next().filter(|word| !["cache", "queue"].contains(word) && names_store(name) == Some(true));

@@ -262,6 +262,11 @@ pub(crate) fn resource_from_fields(fields: &[Field]) -> Option<String> {
         return Some(Kind::from_api(kind, version.known()).plural().to_owned());
     }
     let has = |key: &&str| find(fields, key).is_some();
+    // A ReplicaSet has the same fields, but its events have another source.
+    let is_sent_by = |source: &str| find(fields, "Events").is_some_and(|events| events.children.iter().any(|row| row.raw.contains(source)));
+    if has(&"Pods Status") && is_sent_by(" replication-controller ") {
+        return Some("replicationcontrollers".to_owned());
+    }
     let by_keys = IDENTIFYING_KEYS.iter().find(|(_, keys)| keys.iter().all(has)).map(|(resource, _)| (*resource).to_owned());
     by_keys.or_else(|| {
         // Tables at the left edge: quotas and limits have no keys for them.
