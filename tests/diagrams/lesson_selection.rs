@@ -25,3 +25,13 @@ fn etcd_counts_its_missing_member_and_the_add_ons_are_no_applications() {
     let middle = PartId::Group { by: "namespaces".to_owned(), name: String::new() };
     assert_eq!(explain(&report, &middle).title.en, "Cluster services");
 }
+
+#[test]
+fn a_class_on_a_phone_shows_a_component_on_every_node() {
+    let report = session(&seed()).analyze();
+    let is_api_server = |id: &PartId| matches!(id, PartId::Pod(pod) if pod.name.starts_with("kube-apiserver"));
+    let parts: Vec<PartId> = report.cluster.pods.keys().cloned().map(PartId::Pod).filter(is_api_server).collect();
+    assert_eq!(parts.len(), 3);
+    let scene = draw(&report, &DiagramRequest { width: 370, height: 380, parts, only_focus: true, ..DiagramRequest::default() });
+    assert_eq!(scene.parts.iter().filter(|part| is_api_server(&part.id)).count(), 3);
+}

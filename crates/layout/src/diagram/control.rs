@@ -19,7 +19,7 @@ use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::{
     GAP, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, grid, group, limited, per_row, strip_width, words,
 };
-use crate::diagram::fit::{Band, Wants};
+use crate::diagram::fit::{Band, MARGIN, Wants};
 use crate::diagram::focus::Focus;
 use crate::diagram::machines::Machine;
 use crate::diagram::on_nodes::OnNodes;
@@ -31,6 +31,8 @@ use crate::scene::{Caption, Drawn, Health, Part, Scene, Symbol};
 use crate::site::Site;
 
 const MIN_COLUMN: f32 = 180.0;
+const MAX_LISTED: usize = 5;
+const NARROW_GAUGE: f32 = 58.0;
 /// From this width on, a node has its four components in one row.
 const ONE_ROW: f32 = 720.0;
 /// In that row, etcd leaves this much to the name of the controller manager.
@@ -70,6 +72,8 @@ pub(super) struct ControlPlane {
     /// Whether the focus is on the agents of these nodes only, so that the components can stay folded.
     agents_first: bool,
     agents: Agents,
+    /// The components that a class is about.
+    topics: Vec<Role>,
     wants: Wants,
 }
 
@@ -123,7 +127,11 @@ impl ControlPlane {
             (false, true) => Agents::Foldable,
             (false, false) => Agents::Fixed,
         };
-        Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, agents, wants }
+        let mut topics: Vec<Role> = CORE.into_iter().map(|(role, ..)| role).collect();
+        let has_quorum = quorum.as_ref().is_some_and(|(gauge, _)| focus.request.parts.contains(&gauge.id));
+        let is_lit = |role: Role| members.iter().filter_map(|member| member.component(role)).any(|card| focus.rank(card).is_some());
+        topics.retain(|role| is_lit(*role) || *role == Role::Etcd && has_quorum);
+        Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, agents, topics, wants }
     }
 
     pub(crate) fn strip(&self) -> &[ObjectCard] {
@@ -149,6 +157,9 @@ impl ControlPlane {
         if let Some(api) = self.strip.first().filter(|_| self.members.is_empty()) {
             wires.push(Wire::new(&PartId::Endpoint, &api.id, carries(api)));
         }
+        if self.is_list(scene.size.w - 2.0 * MARGIN) {
+            return wires;
+        }
         for member in self.members.iter().filter(|it| scene.parts.iter().any(|part| part.id == it.node.id)) {
             let (Some(api), Some(etcd)) = (member.component(Role::ApiServer), member.component(Role::Etcd)) else { continue };
             if api.presence != Drawn::NotShown && entry.only.as_ref().is_none_or(|it| *it == member.name) {
@@ -162,6 +173,29 @@ impl ControlPlane {
             wires.push(Wire::new(&etcd.id, &PartId::Quorum, carries(etcd)));
         }
         wires
+    }
+
+    /// On a phone, only one column would fit, and a class compares the nodes.
+    fn is_list(&self, width: f32) -> bool {
+        width < NARROW && self.agents == Agents::Alone && !self.agents_first && (2..=MAX_LISTED).contains(&self.members.len())
+    }
+
+    /// The nodes below each other, each with the components that the class is about, and those that fail.
+    fn draw_list(&self, canvas: &mut Canvas, mut y: f32, width: f32) {
+        let is_shown = |(role, card): &&(Role, ObjectCard)| self.topics.contains(role) || card.health == Health::Broken;
+        let mut members: Vec<&Machine> = self.members.iter().collect();
+        members.order_by_key(|member| member.rank.unwrap_or(usize::MAX));
+        for member in members {
+            let band = canvas.add(None, Rect { x: 0.0, y, w: width, h: 0.0 }, member.node.band());
+            let cards: Vec<&ObjectCard> = member.components.iter().filter(is_shown).map(|(_, card)| card).collect();
+            let inner = Rect { x: PAD, y: y + NODE_HEADING, w: width - 2.0 * PAD, h: HIGH };
+            y = grid(canvas, Some(band), &cards, inner, 1) + GAP;
+            canvas.stretch(band, y);
+            y += GAP;
+        }
+        if let Some((gauge, _)) = self.quorum.as_ref().filter(|_| self.topics.contains(&Role::Etcd)) {
+            canvas.add(None, Rect { x: 0.0, y, w: width, h: NARROW_GAUGE }, gauge.clone());
+        }
     }
 
     fn draw_strip(&self, canvas: &mut Canvas, y: f32, width: f32) {
@@ -236,7 +270,7 @@ impl ControlPlane {
             }
             y + h
         };
-        let gauge_height = if width < NARROW { 58.0 } else { 36.0 };
+        let gauge_height = if width < NARROW { NARROW_GAUGE } else { 36.0 };
         let gauge_room = if self.quorum.is_some() { 14.0 + gauge_height } else { 0.0 };
         let (below_etcd, bottom) = if inner >= ONE_ROW {
             let w = column_width(inner - 40.0, 4, GAP);
@@ -282,6 +316,8 @@ impl Band for ControlPlane {
             draw_access(&mut canvas, entry, width);
             if self.members.is_empty() {
                 self.draw_strip(&mut canvas, HIGH + BUS, width);
+            } else if self.is_list(width) {
+                self.draw_list(&mut canvas, HIGH + GAP, width);
             } else {
                 self.draw_columns(&mut canvas, level, HIGH + BUS, width);
             }
