@@ -15,6 +15,7 @@ mod unfolded;
 
 use porthole_base::i18n::Text;
 use porthole_base::text;
+use porthole_model::component::Role;
 use porthole_model::part::PartId;
 
 use self::areas::{Area, Place};
@@ -36,7 +37,7 @@ use crate::diagram::wires::{Wire, connect};
 use crate::diagram::{Line, Survey, ghost, incident_lines, make_ids_unique, stacked};
 use crate::geometry::{Point, Rect, Size};
 use crate::health::Ranked;
-use crate::scene::{Caption, Health, Scene};
+use crate::scene::{Caption, Health, Scene, Symbol};
 
 /// Up to this many add-ons, one band is clearer than a place for each role.
 const MAX_IN_ONE_BAND: usize = 8;
@@ -95,6 +96,12 @@ pub(super) struct Overview {
     estimate: Option<Caption>,
     close: Line,
     note: Line,
+}
+
+/// Whether a frame has the pod network's agent. The cluster's services rely on that, and not the reverse.
+fn has_network_agent(scene: &Scene, frame: Rect) -> bool {
+    let mut agents = scene.parts.iter().filter(|part| part.face().is_some_and(|face| face.symbol == Symbol::Role(Role::Cni)));
+    agents.any(|part| (frame.y..frame.bottom()).contains(&part.rect.y))
 }
 
 impl Overview {
@@ -172,7 +179,7 @@ impl Overview {
         }
         if rect_of(&self.namespaces.id()).is_some() {
             wires.push(labelled(&self.namespaces.id(), &services.title.id, text!("rely on", "依赖")));
-        } else if own.bottom() >= whole.bottom() {
+        } else if own.bottom() >= whole.bottom() && !has_network_agent(&scene, own) {
             wires.push(labelled(&frame, &services.title.id, text!("relies on", "依赖")));
         }
         (scene, wires)
