@@ -81,6 +81,8 @@ fn a_way_in_from_outside_is_probably_down_with_the_workload_of_its_name() {
 fn a_table_says_what_is_down() {
     for (rows, expected) in [
         ("crane 0/1 CrashLoopBackOff 12 40m\ntally 1/1 Running 0 40m", Some("shop/crane is down: the list has no replica of it.")),
+        ("crane-0 0/1 CrashLoopBackOff 12 40m\ncrane-1 1/1 Running 0 40m", None),
+        ("crane-0 0/1 CrashLoopBackOff 12 40m\ntally 1/1 Running 0 40m", Some("shop/crane is down: its only listed pod is not ready.")),
         ("crane-a 0/1 CrashLoopBackOff 12 40m\ncrane-b 1/1 Running 0 40m", None),
     ] {
         let [hit, ..] = impact(&format!("$ kubectl get pods -n shop\nNAME READY STATUS RESTARTS AGE\n{rows}\n"));

@@ -69,9 +69,7 @@ pub(super) fn closed_entry(
 ) -> Option<Phrase> {
     let pod = workload.pods.first().filter(|pod| is_in_whole_list(cluster, pod))?;
     let service = replicas.exposing(pod)?;
-    let whole = WorkloadId::around(pod);
-    let mut members = cluster.pods_related(whole.namespace(), whole.name()).filter(|member| whole.has_pod(member) && !member.is_over());
-    if members.any(|member| member.is_ready() != Some(false) && !down.contains(&&member.id)) {
+    if members(cluster, pod).any(|member| member.is_ready() != Some(false) && !down.contains(&&member.id)) {
         return None;
     }
     let (name, ports) = (&service.id.name, node_ports(service));
@@ -91,6 +89,12 @@ pub(super) fn closed_entry(
     ))
 }
 
+/// A pod and the others of its workload that should run. Unlike replicas, they include `db-1` for `db-0`.
+fn members<'a>(cluster: &'a Cluster, pod: &'a Pod) -> impl Iterator<Item = &'a Pod> {
+    let whole = WorkloadId::around(pod);
+    cluster.pods_related(whole.namespace(), whole.name()).filter(move |member| whole.has_pod(member) && !member.is_over())
+}
+
 /// Whether the text would show the other replicas of a pod. A table without its command and its namespace counts if it is not short.
 fn is_in_whole_list(cluster: &Cluster, pod: &Pod) -> bool {
     let is_long_table = pod.id.namespace.is_none() && pod.printed_age_secs().is_some() && cluster.pods.len() >= MIN_WHOLE_TABLE;
@@ -103,7 +107,7 @@ pub(super) fn only_pod(cluster: &Cluster, workload: &Serving<'_>) -> Option<Phra
     let owner = WorkloadId::around(pod);
     let name = if workload.name.contains('/') { ObjectRef::path(owner.namespace(), owner.name()) } else { owner.name().to_owned() };
     let is_replica = matches!(owner.kind(), Some(Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet));
-    if !is_in_whole_list(cluster, pod) || pod.is_ready() != Some(false) {
+    if !is_in_whole_list(cluster, pod) || pod.is_ready() != Some(false) || members(cluster, pod).any(|member| member.id != pod.id) {
         return None;
     }
     if is_replica {
