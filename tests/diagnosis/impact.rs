@@ -91,6 +91,16 @@ fn a_table_says_what_is_down() {
 }
 
 #[test]
+fn a_filtered_table_does_not_show_that_a_workload_is_down() {
+    let others = ["tally", "tide", "tug"].map(|name| format!("{name}-5d8f7c6b94-x2x4z 1/1 Running 0 2d\n")).concat();
+    for (command, is_down) in [("", true), ("$ kubectl get pods | grep x2x4z\n", false), ("$ kubectl get pods -l zone=a\n", false)] {
+        let [hit, ..] =
+            impact(&format!("{command}NAME READY STATUS RESTARTS AGE\ncrane-5d8f7c6b94-x2x4z 0/1 CrashLoopBackOff 9 2d\n{others}"));
+        assert_eq!(hit.iter().any(|line| line.contains("is down")), is_down, "{command}");
+    }
+}
+
+#[test]
 fn each_failing_agent_counts_as_a_node() {
     for (agent, expected) in
         [("kube-flannel-ds", "New pods on 2 nodes may get no network."), ("kube-proxy", "Services may be unreachable from 2 nodes.")]

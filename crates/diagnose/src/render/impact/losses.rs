@@ -98,7 +98,7 @@ fn members<'a>(cluster: &'a Cluster, pod: &'a Pod) -> impl Iterator<Item = &'a P
 /// Whether the text would show the other replicas of a pod. A table without its command and its namespace counts if it is not short.
 fn is_in_whole_list(cluster: &Cluster, pod: &Pod) -> bool {
     let is_long_table = pod.id.namespace.is_none() && pod.printed_age_secs().is_some() && cluster.pods.len() >= MIN_WHOLE_TABLE;
-    is_long_table || cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some()
+    is_long_table && cluster.lists_replicas() || cluster.scope.covering(&Kind::Pod, pod.id.namespace.as_deref()).is_some()
 }
 
 /// A workload is down with its only pod, if a whole list shows that it has no other.
