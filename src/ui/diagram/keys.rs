@@ -5,8 +5,10 @@ use std::rc::Rc;
 
 use porthole_layout::scene::Content;
 use porthole_model::part::PartId;
+use web_sys::Element;
 use yew::prelude::*;
 
+use crate::ui::diagram::picture::part_index;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::diagram::steer::{Direction, next_in_direction};
 use crate::ui::diagram::toolbar::Move;
@@ -29,15 +31,17 @@ impl Keys {
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
+        // On a busy page, a key can arrive before the render that follows a change of focus.
+        let active = event.target_dyn_into::<Element>().and_then(|target| part_index(&target.id())).unwrap_or(self.active);
         let key = event.key();
         if let Some(direction) = Direction::of_key(&key) {
-            if let Some(next) = next_in_direction(&self.scene, self.active, direction) {
+            if let Some(next) = next_in_direction(&self.scene, active, direction) {
                 self.go.emit(next);
             }
         } else if let Some(which) = Move::of_key(&key) {
             self.on_move.emit(which);
         } else if key == "Enter" || key == " " {
-            let part = self.scene.parts.get(self.active);
+            let part = self.scene.parts.get(active);
             let can_open = part.filter(|part| matches!(part.content, Content::Chip(_) | Content::Band(_) | Content::Card(..)));
             self.entered.replace(can_open.map(|part| part.id.clone()));
             match part.filter(|part| key == "Enter" && !part.is_fold()) {

@@ -38,9 +38,16 @@ pub(crate) struct PictureProps {
     pub on_focus: Callback<usize>,
 }
 
+const PART_ID: &str = "diagram-part-";
+
 /// The id of a part's element.
 pub(crate) fn element_id(index: usize) -> String {
-    format!("diagram-part-{index}")
+    format!("{PART_ID}{index}")
+}
+
+/// The index of the part whose element has this id.
+pub(super) fn part_index(id: &str) -> Option<usize> {
+    id.strip_prefix(PART_ID)?.parse().ok()
 }
 
 /// Edges and parts as SVG.
