@@ -147,6 +147,7 @@ impl Overview {
     /// Bands across the whole width, of which the map gets its room first.
     fn in_rows(&self, focus: &Focus<'_>, room: Size) -> (Scene, Vec<Wire>) {
         let (mut control, mut services) = (self.components.shelf(), self.services(&self.areas.iter().collect::<Vec<_>>()));
+        let is_relied_on = areas::is_relied_on(&services);
         focus.fold_healthy(&mut control.cards, "control-plane");
         focus.fold_healthy(&mut services.cards, "services");
         let has_only_add_ons = self.map.is_none() && self.namespaces.is_empty() && !services.cards.is_empty();
@@ -174,7 +175,7 @@ impl Overview {
         if wires.is_empty() && own.y <= whole.y {
             wires.push(labelled(&Components::id(), &frame, text!("runs", "运行")));
         }
-        if has_only_add_ons || !areas::is_relied_on(&services) {
+        if has_only_add_ons || !is_relied_on {
             return (scene, wires);
         }
         if rect_of(&self.namespaces.id()).is_some() {

@@ -148,7 +148,7 @@ pub(super) fn talks_to(card: &ObjectCard, peer: &str) -> bool {
 /// Whether a band has something that every pod needs. No application depends on monitoring or on a dashboard.
 pub(super) fn is_relied_on(shelf: &Shelf) -> bool {
     let is_basic = |id: &str| matches!(drawn_role(id), Some(Role::Dns | Role::Cni | Role::KubeProxy));
-    shelf.cards.iter().any(|card| card.is_fold || matches!(&card.name, Caption::Product(id) if is_basic(id)))
+    shelf.cards.iter().any(|card| matches!(&card.name, Caption::Product(id) if is_basic(id)))
 }
 
 /// The band that takes the place of the namespaces if the cluster has only add-ons.
