@@ -27,19 +27,18 @@ const MAX_PORTS: usize = 2;
 pub(super) fn add(all: &mut Inventory, report: &Ranked<'_>) {
     let index = Index::new(report);
     let (mut with_workloads, mut with_applications) = (BTreeSet::new(), BTreeSet::new());
+    // A name is not known to be the only one where other workloads are merely counted.
+    let partial: BTreeSet<&String> = all.items.iter().filter(|item| !item.counted.is_empty()).map(|item| &item.namespace).collect();
     let mut by_name: BTreeMap<(String, String), usize> = BTreeMap::new();
     for (at, item) in all.items.iter().enumerate() {
         with_workloads.insert(item.namespace.clone());
         if item.layer == Layer::Application {
             with_applications.insert(item.namespace.clone());
         }
-        if item.card.symbol.is_workload() && item.card.symbol != Symbol::Job {
+        if item.card.symbol.is_workload() && item.card.symbol != Symbol::Job && !partial.contains(&item.namespace) {
             by_name.insert((item.namespace.clone(), item.card.title().to_owned()), at);
         }
     }
-    // A name is not known to be the only one where other workloads are merely counted.
-    let partial: BTreeSet<&String> = all.items.iter().filter(|item| !item.counted.is_empty()).map(|item| &item.namespace).collect();
-    by_name.retain(|(namespace, _), _| !partial.contains(namespace));
     for service in report.cluster.others_of(&Kind::Service) {
         let namespace = service.id.namespace.as_deref().unwrap_or_default();
         let behind = workloads_behind(all, report, &index, service);
