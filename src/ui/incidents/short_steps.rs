@@ -168,7 +168,7 @@ mod tests {
     #[test]
     fn a_long_effect_keeps_its_main_statement() {
         for (start, rest) in [
-            ("If no replica is left, DNS lookups from pods fail", ". Connections by IP address still work."),
+            ("Pods cannot resolve the names of Services and external hosts", ". Connections by IP address still work."),
             ("This fault makes 2 of the 13 listed pods unavailable", ", across 2 workloads in namespace shop."),
             ("The web interface is unavailable. Applications are not affected", "."),
         ] {

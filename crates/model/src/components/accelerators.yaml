@@ -24,12 +24,12 @@
   parts:
     - names: [driver]
       name: NVIDIA driver
-      en: [loads the GPU driver, Installs and loads the NVIDIA kernel driver on its node., 'GPU workloads on that node can fail, and the other NVIDIA pods there stay in Init.']
+      en: [loads the GPU driver, Installs and loads the NVIDIA kernel driver on its node., 'GPU workloads on that node can fail. The other NVIDIA pods there stay in Init.']
       zh: [加载 GPU 驱动, 在本节点上安装并加载 NVIDIA 内核驱动。, 该节点上的 GPU 工作负载可能失败，其他 NVIDIA Pod 会停在 Init 状态。]
     - names: [container-toolkit]
       name: NVIDIA Container Toolkit
       talks: [container-runtime]
-      en: [adds the GPU runtime, Configures the container runtime to give containers access to GPUs., New GPU pods on that node can fail to start because the nvidia runtime is missing.]
+      en: [adds the GPU runtime, Configures the container runtime to give containers access to GPUs., New GPU pods on that node can fail to start without the nvidia runtime.]
       zh: [配置 GPU 运行时, 配置容器运行时，使容器能够访问 GPU。, 该节点上新的 GPU Pod 可能因缺少 nvidia 运行时而无法启动。]
     - names: [operator-validator]
       name: NVIDIA operator validator

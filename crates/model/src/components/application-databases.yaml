@@ -7,8 +7,8 @@
   prefixes: [postgres, postgresql, postgresql-primary, postgresql-read, timescaledb]
   images: [postgres, postgresql, postgresql-repmgr, postgis, pgvector, timescaledb, timescaledb-ha, crunchy-postgres, spilo-14, spilo-15, spilo-16, spilo-17]
   source: docker-library/docs postgres/README-short.txt
-  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data.']
+  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 应用无法读写这些数据。]
 - id: mysql
   name: MySQL
   role: AddOn
@@ -17,8 +17,8 @@
   prefixes: [mysql, mysql-primary, mysql-secondary, mysql-master, mysql-slave, pxc]
   images: [mysql, mysql-server, percona-server, percona-xtradb-cluster]
   source: docker-library/docs mysql/README-short.txt
-  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data.']
+  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 应用无法读写这些数据。]
 - id: mariadb
   name: MariaDB
   role: AddOn
@@ -27,8 +27,8 @@
   prefixes: [mariadb, mariadb-primary, mariadb-secondary, mariadb-galera]
   images: [mariadb, mariadb-galera]
   source: docker-library/docs mariadb/README-short.txt
-  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data.']
+  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 应用无法读写这些数据。]
 - id: sql-server
   name: Microsoft SQL Server
   role: AddOn
@@ -37,8 +37,8 @@
   prefixes: [mssql, mssql-server, sqlserver]
   images: [mssql-server-linux]
   source: microsoft/mssql-docker README.md
-  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [stores relational data, 'Stores application data in tables, and answers SQL queries.', 'Applications cannot read or write this data.']
+  zh: [存储关系型数据, 以表的形式存储应用数据，并响应 SQL 查询。, 应用无法读写这些数据。]
 - id: cockroachdb
   name: CockroachDB
   role: AddOn
@@ -67,8 +67,8 @@
   prefixes: [mongo, mongodb]
   images: [mongo, mongodb, mongodb-sharded, mongodb-community-server, percona-server-mongodb]
   source: docker-library/docs mongo/README-short.txt
-  en: [stores documents, Stores and queries JSON-like documents., 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [存储文档, 存储并查询类 JSON 文档。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [stores documents, Stores and queries JSON-like documents., 'Applications cannot read or write this data.']
+  zh: [存储文档, 存储并查询类 JSON 文档。, 应用无法读写这些数据。]
 - id: couchdb
   name: CouchDB
   role: AddOn
@@ -77,8 +77,8 @@
   prefixes: [couchdb]
   images: [couchdb]
   source: docker-library/docs couchdb/README-short.txt
-  en: [stores documents, 'Stores JSON documents, and serves them over HTTP.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [存储文档, 存储 JSON 文档，并通过 HTTP 提供访问。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [stores documents, 'Stores JSON documents, and serves them over HTTP.', 'Applications cannot read or write this data.']
+  zh: [存储文档, 存储 JSON 文档，并通过 HTTP 提供访问。, 应用无法读写这些数据。]
 - id: redis
   name: Redis
   role: AddOn
@@ -87,8 +87,8 @@
   prefixes: [redis, redis-master, redis-slave, redis-replica, redis-replicas, redis-leader, redis-follower, redis-node, redis-cluster, redis-server, redis-ha-server, redis-cart, redis-cache]
   images: [redis, redis-cluster, redis-stack, redis-stack-server]
   source: docker-library/docs redis/README-short.txt
-  en: [stores data in memory, 'Keeps keys and values in memory, usually for caches, sessions or queues.', Requests fail unless a replica takes over. Data that is neither persisted nor replicated is lost.]
-  zh: [在内存中存储数据, 在内存中保存键值数据，通常用于缓存、会话或队列。, 若没有副本接管，请求会失败。未持久化也未复制的数据会丢失。]
+  en: [stores data in memory, 'Keeps keys and values in memory, usually for caches, sessions or queues.', Applications cannot read or write this data. Data that is neither persisted nor replicated is lost.]
+  zh: [在内存中存储数据, 在内存中保存键值数据，通常用于缓存、会话或队列。, 应用无法读写这些数据。未持久化也未复制的数据会丢失。]
 - id: valkey
   name: Valkey
   role: AddOn
@@ -97,8 +97,8 @@
   prefixes: [valkey, valkey-primary, valkey-replicas, valkey-node, valkey-cluster]
   images: [valkey, valkey-cluster]
   source: bitnami/charts bitnami/valkey/Chart.yaml
-  en: [stores data in memory, 'Keeps keys and values in memory, usually for caches, sessions or queues.', Requests fail unless a replica takes over. Data that is neither persisted nor replicated is lost.]
-  zh: [在内存中存储数据, 在内存中保存键值数据，通常用于缓存、会话或队列。, 若没有副本接管，请求会失败。未持久化也未复制的数据会丢失。]
+  en: [stores data in memory, 'Keeps keys and values in memory, usually for caches, sessions or queues.', Applications cannot read or write this data. Data that is neither persisted nor replicated is lost.]
+  zh: [在内存中存储数据, 在内存中保存键值数据，通常用于缓存、会话或队列。, 应用无法读写这些数据。未持久化也未复制的数据会丢失。]
 - id: memcached
   name: Memcached
   role: AddOn
@@ -127,8 +127,8 @@
   prefixes: [clickhouse, clickhouse-server, clickhouse-shard0]
   images: [clickhouse, clickhouse-server]
   source: ClickHouse/ClickHouse README.md
-  en: [runs analytical queries, 'Stores tables by column, and answers analytical SQL queries.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [执行分析查询, 按列存储表数据，并响应分析型 SQL 查询。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [runs analytical queries, 'Stores tables by column, and answers analytical SQL queries.', 'Applications cannot read or write this data.']
+  zh: [执行分析查询, 按列存储表数据，并响应分析型 SQL 查询。, 应用无法读写这些数据。]
 - id: influxdb
   name: InfluxDB
   role: AddOn
@@ -147,8 +147,8 @@
   prefixes: [neo4j]
   images: [neo4j]
   source: docker-library/docs neo4j/README-short.txt
-  en: [stores graph data, Stores and queries entities and their relationships as a graph., 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [存储图数据, 以图的形式存储并查询实体及其关系。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [stores graph data, Stores and queries entities and their relationships as a graph., 'Applications cannot read or write this data.']
+  zh: [存储图数据, 以图的形式存储并查询实体及其关系。, 应用无法读写这些数据。]
 - id: solr
   name: Solr
   role: AddOn
@@ -157,8 +157,8 @@
   prefixes: [solr, solrcloud]
   images: [solr]
   source: docker-library/docs solr/README-short.txt
-  en: [searches documents, 'Indexes documents, and answers search queries.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [搜索文档, 为文档建立索引，并响应搜索请求。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [searches documents, 'Indexes documents, and answers search queries.', 'Applications cannot read or write this data.']
+  zh: [搜索文档, 为文档建立索引，并响应搜索请求。, 应用无法读写这些数据。]
 - id: qdrant
   name: Qdrant
   role: AddOn
@@ -167,5 +167,5 @@
   prefixes: [qdrant]
   images: [qdrant]
   source: qdrant/qdrant-helm charts/qdrant/Chart.yaml
-  en: [searches vectors, 'Stores vectors, and finds those most similar to a query.', 'Applications cannot read or write this data, unless another instance takes over.']
-  zh: [检索向量, 存储向量，并查找与查询最相似的向量。, 若没有其他实例接管，应用将无法读写这些数据。]
+  en: [searches vectors, 'Stores vectors, and finds those most similar to a query.', 'Applications cannot read or write this data.']
+  zh: [检索向量, 存储向量，并查找与查询最相似的向量。, 应用无法读写这些数据。]

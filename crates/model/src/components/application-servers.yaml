@@ -28,8 +28,8 @@
   prefixes: [rabbitmq, rabbitmq-server, rabbitmq-ha]
   images: [rabbitmq]
   source: docker-library/docs rabbitmq/README-short.txt
-  en: [queues messages, 'Routes messages from publishers to queues, and delivers them to consumers.', 'Clients cannot send or receive messages, unless another instance takes over.']
-  zh: [提供消息队列, 把发布者的消息路由到队列，再投递给消费者。, 若没有其他实例接管，客户端将无法收发消息。]
+  en: [queues messages, 'Routes messages from publishers to queues, and delivers them to consumers.', 'Clients cannot send or receive messages.']
+  zh: [提供消息队列, 把发布者的消息路由到队列，再投递给消费者。, 客户端无法收发消息。]
 - id: activemq
   name: ActiveMQ
   role: AddOn
@@ -38,8 +38,8 @@
   prefixes: [activemq, activemq-artemis]
   images: [activemq, activemq-classic, activemq-artemis]
   source: apache/activemq README.md
-  en: [queues messages, Delivers messages between applications through queues and topics., 'Clients cannot send or receive messages, unless another instance takes over.']
-  zh: [提供消息队列, 通过队列和主题在应用之间传递消息。, 若没有其他实例接管，客户端将无法收发消息。]
+  en: [queues messages, Delivers messages between applications through queues and topics., 'Clients cannot send or receive messages.']
+  zh: [提供消息队列, 通过队列和主题在应用之间传递消息。, 客户端无法收发消息。]
 - id: nats
   name: NATS
   role: AddOn
@@ -48,8 +48,8 @@
   prefixes: [nats]
   images: [nats]
   source: docker-library/docs nats/README-short.txt
-  en: [delivers messages, Delivers messages to the applications that subscribe to their subjects., 'Clients cannot send or receive messages, unless another instance takes over.']
-  zh: [传递消息, 把消息投递给订阅了相应主题的应用。, 若没有其他实例接管，客户端将无法收发消息。]
+  en: [delivers messages, Delivers messages to the applications that subscribe to their subjects., 'Clients cannot send or receive messages.']
+  zh: [传递消息, 把消息投递给订阅了相应主题的应用。, 客户端无法收发消息。]
 - id: pulsar
   name: Pulsar
   role: AddOn
@@ -68,8 +68,8 @@
   prefixes: [rocketmq, rocketmq-broker, rocketmq-nameserver, rocketmq-namesrv]
   images: [rocketmq, rocketmq-broker, rocketmq-nameserver]
   source: apache/rocketmq docs/en/architecture.md
-  en: [queues messages, 'Stores messages in topics, and delivers them to consumers.', 'Clients cannot send or receive messages, unless another instance takes over.']
-  zh: [提供消息队列, 把消息存入主题，并投递给消费者。, 若没有其他实例接管，客户端将无法收发消息。]
+  en: [queues messages, 'Stores messages in topics, and delivers them to consumers.', 'Clients cannot send or receive messages.']
+  zh: [提供消息队列, 把消息存入主题，并投递给消费者。, 客户端无法收发消息。]
   parts:
   - names: [nameserver, namesrv]
     name: RocketMQ NameServer
@@ -83,8 +83,8 @@
   prefixes: [mosquitto]
   images: [eclipse-mosquitto]
   source: docker-library/docs eclipse-mosquitto/README-short.txt
-  en: [delivers MQTT messages, Delivers MQTT messages between devices and applications., 'Clients cannot send or receive messages, unless another instance takes over.']
-  zh: [传递 MQTT 消息, 在设备和应用之间传递 MQTT 消息。, 若没有其他实例接管，客户端将无法收发消息。]
+  en: [delivers MQTT messages, Delivers MQTT messages between devices and applications., 'Clients cannot send or receive messages.']
+  zh: [传递 MQTT 消息, 在设备和应用之间传递 MQTT 消息。, 客户端无法收发消息。]
 - id: emqx
   name: EMQX
   role: AddOn
@@ -93,8 +93,8 @@
   prefixes: [emqx, emqx-core, emqx-replicant]
   images: [emqx, emqx-enterprise]
   source: docker-library/docs emqx/README-short.txt
-  en: [delivers MQTT messages, Delivers MQTT messages between devices and applications., 'Clients cannot send or receive messages, unless another instance takes over.']
-  zh: [传递 MQTT 消息, 在设备和应用之间传递 MQTT 消息。, 若没有其他实例接管，客户端将无法收发消息。]
+  en: [delivers MQTT messages, Delivers MQTT messages between devices and applications., 'Clients cannot send or receive messages.']
+  zh: [传递 MQTT 消息, 在设备和应用之间传递 MQTT 消息。, 客户端无法收发消息。]
 - id: nacos
   name: Nacos
   role: AddOn
@@ -103,8 +103,8 @@
   prefixes: [nacos, nacos-server]
   images: [nacos-server]
   source: alibaba/nacos README.md
-  en: [registers services, Provides service discovery and central configuration for applications., 'Services cannot register or receive configuration changes, unless another instance takes over.']
-  zh: [服务注册与配置, 为应用提供服务发现和集中配置。, 若没有其他实例接管，服务将无法注册或获取配置变更。]
+  en: [registers services, Provides service discovery and central configuration for applications., 'Services cannot register or receive configuration changes.']
+  zh: [服务注册与配置, 为应用提供服务发现和集中配置。, 服务无法注册或获取配置变更。]
 - id: keycloak
   name: Keycloak
   role: AddOn
@@ -123,8 +123,8 @@
   prefixes: [nginx, nginx-deployment]
   images: [nginx, nginx-unprivileged]
   source: docker-library/docs nginx/content.md
-  en: [serves web content, 'Serves files over HTTP, or forwards requests to other servers.', Requests fail unless another replica serves them.]
-  zh: [提供 Web 服务, 通过 HTTP 提供文件，或把请求转发给其他服务器。, 若没有其他副本处理，请求会失败。]
+  en: [serves web content, 'Serves files over HTTP, or forwards requests to other servers.', Requests to this server fail.]
+  zh: [提供 Web 服务, 通过 HTTP 提供文件，或把请求转发给其他服务器。, 发往该服务器的请求会失败。]
 - id: httpd
   name: Apache HTTP Server
   role: AddOn
@@ -133,8 +133,8 @@
   prefixes: [httpd]
   images: [httpd]
   source: docker-library/docs httpd/content.md
-  en: [serves web content, 'Serves files over HTTP, or forwards requests to other servers.', Requests fail unless another replica serves them.]
-  zh: [提供 Web 服务, 通过 HTTP 提供文件，或把请求转发给其他服务器。, 若没有其他副本处理，请求会失败。]
+  en: [serves web content, 'Serves files over HTTP, or forwards requests to other servers.', Requests to this server fail.]
+  zh: [提供 Web 服务, 通过 HTTP 提供文件，或把请求转发给其他服务器。, 发往该服务器的请求会失败。]
 - id: caddy
   name: Caddy
   role: AddOn
@@ -143,8 +143,8 @@
   prefixes: [caddy]
   images: [caddy]
   source: docker-library/docs caddy/README-short.txt
-  en: [serves web content, 'Serves files over HTTP, or forwards requests to other servers.', Requests fail unless another replica serves them.]
-  zh: [提供 Web 服务, 通过 HTTP 提供文件，或把请求转发给其他服务器。, 若没有其他副本处理，请求会失败。]
+  en: [serves web content, 'Serves files over HTTP, or forwards requests to other servers.', Requests to this server fail.]
+  zh: [提供 Web 服务, 通过 HTTP 提供文件，或把请求转发给其他服务器。, 发往该服务器的请求会失败。]
 - id: tomcat
   name: Tomcat
   role: AddOn
@@ -153,8 +153,8 @@
   prefixes: [tomcat]
   images: [tomcat]
   source: docker-library/docs tomcat/README-short.txt
-  en: [runs Java web apps, 'Runs Java web applications, and serves them over HTTP.', Requests fail unless another replica serves them.]
-  zh: [运行 Java 应用, 运行 Java Web 应用，并通过 HTTP 提供服务。, 若没有其他副本处理，请求会失败。]
+  en: [runs Java web apps, 'Runs Java web applications, and serves them over HTTP.', Requests to this server fail.]
+  zh: [运行 Java 应用, 运行 Java Web 应用，并通过 HTTP 提供服务。, 发往该服务器的请求会失败。]
 - id: varnish
   name: Varnish
   role: AddOn
@@ -163,8 +163,8 @@
   prefixes: [varnish]
   images: [varnish]
   source: docker-library/docs varnish/README-short.txt
-  en: [caches HTTP responses, 'Caches the responses of web servers, and answers repeated requests from the cache.', Requests fail unless another replica serves them.]
-  zh: [缓存 HTTP 响应, 缓存 Web 服务器的响应，并用缓存应答重复请求。, 若没有其他副本处理，请求会失败。]
+  en: [caches HTTP responses, 'Caches the responses of web servers, and answers repeated requests from the cache.', Requests to this server fail.]
+  zh: [缓存 HTTP 响应, 缓存 Web 服务器的响应，并用缓存应答重复请求。, 发往该服务器的请求会失败。]
 - id: wordpress
   name: WordPress
   role: AddOn
@@ -173,5 +173,5 @@
   prefixes: [wordpress]
   images: [wordpress]
   source: docker-library/docs wordpress/README-short.txt
-  en: [serves a website, Serves a website and the interface for editing its content., Requests fail unless another replica serves them.]
-  zh: [提供网站服务, 提供网站及其内容编辑界面。, 若没有其他副本处理，请求会失败。]
+  en: [serves a website, Serves a website and the interface for editing its content., Requests to this server fail.]
+  zh: [提供网站服务, 提供网站及其内容编辑界面。, 发往该服务器的请求会失败。]

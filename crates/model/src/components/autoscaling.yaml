@@ -8,7 +8,7 @@
   source: kubernetes-sigs/metrics-server README.md
   check: kubectl get apiservice v1beta1.metrics.k8s.io
   talks: [kube-apiserver, kubelet]
-  en: [serves usage metrics, Collects CPU and memory usage from the kubelets for autoscalers and kubectl top., 'kubectl top fails, and HorizontalPodAutoscalers stop scaling on CPU and memory.']
+  en: [serves usage metrics, Collects CPU and memory usage from the kubelets for autoscalers and kubectl top., 'kubectl top fails, and HPAs stop scaling on CPU and memory.']
   zh: [提供资源用量指标, 从 kubelet 采集 CPU 和内存用量，供自动扩缩和 kubectl top 使用。, kubectl top 不可用，HPA 无法再按 CPU 和内存扩缩。]
 - id: prometheus-adapter
   name: Prometheus Adapter
@@ -45,14 +45,14 @@
       name: KEDA admission webhooks
       source: keda.sh/docs/latest/reference/glossary; kedacore/charts keda/templates/webhooks/ciliumnetworkpolicy.yaml
       talks: [kube-apiserver]
-      en: [validates ScaledObjects, 'Rejects invalid ScaledObjects, such as a second one for the same workload.', 'Changes to these objects are rejected or go unchecked, depending on the webhook''s failurePolicy.']
+      en: [validates ScaledObjects, 'Rejects invalid ScaledObjects, such as a second one for the same workload.', 'Changes to its objects are rejected or go unchecked. Its failurePolicy decides which.']
       zh: [校验扩缩配置, 拒绝无效的 ScaledObject，例如为同一工作负载重复创建的对象。, 对这些对象的变更会被拒绝或跳过校验，取决于 Webhook 的 failurePolicy。]
     - names: [http-interceptor]
       name: KEDA HTTP interceptor
       source: kedacore/http-add-on docs/design.md
       talks: [kube-apiserver, pods]
-      en: [proxies HTTP requests, 'Forwards and counts HTTP requests, and holds them while the application scales up from zero.', 'If no replica is left, requests routed through the interceptor fail.']
-      zh: [代理 HTTP 请求, 转发并统计 HTTP 请求，在应用从零扩容期间暂存请求。, 所有副本都停止后，经它转发的请求都会失败。]
+      en: [proxies HTTP requests, 'Forwards and counts HTTP requests, and holds them while the application scales up from zero.', 'Requests routed through the interceptor fail.']
+      zh: [代理 HTTP 请求, 转发并统计 HTTP 请求，在应用从零扩容期间暂存请求。, 经它转发的请求都会失败。]
     - names: [http-external-scaler]
       name: KEDA HTTP scaler
       source: kedacore/http-add-on docs/design.md; kedacore/charts http-add-on/templates/scaler/rbac.yml

@@ -7,7 +7,7 @@
   images: [kube-proxy, kube-proxy-amd64]
   source: kubernetes/website content/en/docs/concepts/overview/components.md
   talks: [kube-apiserver]
-  en: [routes Service traffic, Sets the rules on each node that forward a Service's address to its pods., 'New Services are unreachable from that node, and traffic may go to deleted pods. The node keeps its old rules.']
+  en: [routes Service traffic, Sets the rules on each node that forward a Service's address to its pods., 'New Services are unreachable from that node. Traffic may go to deleted pods. The node keeps its old rules.']
   zh: [转发服务流量, 在每个节点上设置规则，把 Service 的地址转发到其 Pod。, 该节点无法访问新的 Service，流量可能被发往已删除的 Pod。节点沿用旧规则。]
 - id: coredns
   name: CoreDNS
@@ -18,8 +18,8 @@
   source: kubernetes/website content/en/docs/concepts/cluster-administration/addons.md
   check: kubectl get pods,endpointslices -n kube-system -l k8s-app=kube-dns
   talks: [kube-apiserver]
-  en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'If no replica is left, DNS lookups from pods fail. Connections by IP address still work.']
-  zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, 所有副本都停止后，Pod 无法解析域名。仍可通过 IP 地址连接。]
+  en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'DNS lookups from pods fail. Connections by IP address still work.']
+  zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, Pod 无法解析域名。仍可通过 IP 地址连接。]
 - id: kube-dns
   name: kube-dns
   role: Dns
@@ -29,8 +29,8 @@
   source: kubernetes/website content/en/docs/tasks/administer-cluster/nodelocaldns.md
   check: kubectl get pods,endpointslices -n kube-system -l k8s-app=kube-dns
   talks: [kube-apiserver]
-  en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'If no replica is left, DNS lookups from pods fail. Connections by IP address still work.']
-  zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, 所有副本都停止后，Pod 无法解析域名。仍可通过 IP 地址连接。]
+  en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'DNS lookups from pods fail. Connections by IP address still work.']
+  zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, Pod 无法解析域名。仍可通过 IP 地址连接。]
 - id: coredns-autoscaler
   name: DNS autoscaler
   role: Autoscaling
@@ -48,7 +48,7 @@
   images: [k8s-dns-node-cache]
   source: kubernetes/website content/en/docs/tasks/administer-cluster/nodelocaldns.md
   talks: [coredns, kube-dns]
-  en: [caches DNS answers, 'Caches DNS answers on each node, and forwards cache misses to the cluster''s or upstream DNS servers.', 'DNS lookups from pods on that node can fail, even if the cluster''s DNS servers are healthy.']
+  en: [caches DNS answers, 'Caches DNS answers on each node, and forwards cache misses to the cluster''s or upstream DNS servers.', 'DNS lookups from pods on that node can fail, even if cluster DNS is healthy.']
   zh: [缓存 DNS 应答, 在每个节点上缓存 DNS 应答，未命中时转发给集群 DNS 或上游 DNS。, 即使集群 DNS 正常，该节点上 Pod 的域名解析也可能失败。]
 - id: openshift-dns
   name: OpenShift DNS
@@ -59,8 +59,8 @@
   source: openshift/cluster-dns-operator README.md
   check: kubectl get clusteroperator dns
   talks: [kube-apiserver]
-  en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'If no replica is left, DNS lookups from pods fail. Connections by IP address still work.']
-  zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, 所有副本都停止后，Pod 无法解析域名。仍可通过 IP 地址连接。]
+  en: [resolves DNS names, Resolves the names of Services and external hosts for pods., 'DNS lookups from pods fail. Connections by IP address still work.']
+  zh: [解析域名, 为 Pod 解析 Service 和外部主机的域名。, Pod 无法解析域名。仍可通过 IP 地址连接。]
   parts:
     - names: [node-resolver]
       name: OpenShift node resolver

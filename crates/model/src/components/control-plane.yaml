@@ -8,8 +8,8 @@
   source: kubernetes/website content/en/docs/concepts/overview/components.md
   check: kubectl get --raw='/readyz?verbose'
   talks: [etcd, kubelet]
-  en: [serves the cluster API, 'Handles every request to read or change the cluster, from people and from other components.', 'If no instance is left, kubectl fails and no pods are scheduled or replaced. Running pods keep running.']
-  zh: [提供集群 API, 处理用户和其他组件读取或修改集群的所有请求。, 所有实例都停止后，kubectl 不可用，Pod 不再被调度或补建。已运行的 Pod 继续运行。]
+  en: [serves the cluster API, 'Handles every request to read or change the cluster, from people and from other components.', 'kubectl fails and no pods are scheduled or replaced. Running pods keep running.']
+  zh: [提供集群 API, 处理用户和其他组件读取或修改集群的所有请求。, kubectl 不可用，Pod 不再被调度或补建。已运行的 Pod 继续运行。]
 - id: etcd
   name: etcd
   role: Etcd
@@ -30,8 +30,8 @@
   source: kubernetes/website content/en/docs/concepts/overview/components.md
   check: kubectl get lease kube-controller-manager -n kube-system -o yaml
   talks: [kube-apiserver]
-  en: [reconciles objects, 'Runs the controllers that reconcile objects, for example by replacing lost pods.', 'If no instance is left, rollouts stop, lost pods are not replaced and Service endpoints are not updated.']
-  zh: [调谐集群对象, 运行调谐各类对象的控制器，例如补建丢失的 Pod。, 所有实例都停止后，滚动更新停滞，丢失的 Pod 不再补建，Service 端点不再更新。]
+  en: [reconciles objects, 'Runs the controllers that reconcile objects, for example by replacing lost pods.', 'Rollouts stop, and lost pods are not replaced. Service endpoints are not updated.']
+  zh: [调谐集群对象, 运行调谐各类对象的控制器，例如补建丢失的 Pod。, 滚动更新停滞，丢失的 Pod 不再补建，Service 端点不再更新。]
 - id: kube-scheduler
   name: kube-scheduler
   role: Scheduler
@@ -41,8 +41,8 @@
   source: kubernetes/website content/en/docs/concepts/overview/components.md
   check: kubectl get pods -A --field-selector=status.phase=Pending -o wide
   talks: [kube-apiserver]
-  en: [assigns pods to nodes, Chooses a node for each new pod., 'If no instance is left, new pods stay Pending. Running pods are not affected.']
-  zh: [调度 Pod, 为每个新 Pod 选择节点。, 所有实例都停止后，新 Pod 一直处于 Pending。已运行的 Pod 不受影响。]
+  en: [assigns pods to nodes, Chooses a node for each new pod., 'New pods stay Pending. Running pods are not affected.']
+  zh: [调度 Pod, 为每个新 Pod 选择节点。, 新 Pod 一直处于 Pending。已运行的 Pod 不受影响。]
 - id: cloud-controller-manager
   name: cloud-controller-manager
   role: CloudControllerManager
@@ -106,8 +106,8 @@
   images: [apiserver-network-proxy-agent]
   source: kubernetes/website content/en/docs/concepts/architecture/control-plane-node-communication.md
   talks: [konnectivity-server, kubelet, pods]
-  en: [tunnels API server calls, 'Opens a tunnel through which the API server reaches nodes, pods and webhooks.', 'If no agent is left, kubectl logs, exec and top fail, as do calls to webhooks in the cluster.']
-  zh: [控制平面隧道代理, 建立隧道，供 API Server 访问节点、Pod 和 Webhook。, 所有代理都停止后，kubectl logs、exec、top 以及对集群内 Webhook 的调用都会失败。]
+  en: [tunnels API server calls, 'Opens a tunnel through which the API server reaches nodes, pods and webhooks.', 'kubectl logs, exec and top fail, as do calls to webhooks in the cluster.']
+  zh: [控制平面隧道代理, 建立隧道，供 API Server 访问节点、Pod 和 Webhook。, kubectl logs、exec、top 以及对集群内 Webhook 的调用都会失败。]
   parts:
     - names: [autoscaler]
       name: Konnectivity agent autoscaler

@@ -9,8 +9,8 @@
   source: kubernetes/ingress-nginx docs/how-it-works.md; kubernetes/ingress-nginx docs/user-guide/default-backend.md
   check: kubectl get ingress -A
   talks: [kube-apiserver, pods, ingress-nginx/defaultbackend]
-  en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using NGINX.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [转发外部流量, 通过 NGINX 按主机名和路径把集群外的请求转发给 Service。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using NGINX.', 'The applications behind it are unreachable from outside the cluster.']
+  zh: [转发外部流量, 通过 NGINX 按主机名和路径把集群外的请求转发给 Service。, 无法从集群外访问其后的应用。]
   parts:
   - names: [admission]
     name: ingress-nginx admission job
@@ -42,8 +42,8 @@
   source: kubernetes/website content/en/docs/concepts/services-networking/ingress-controllers.md
   check: kubectl get ingress -A
   talks: [kube-apiserver, pods]
-  en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using NGINX.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [转发外部流量, 通过 NGINX 按主机名和路径把集群外的请求转发给 Service。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using NGINX.', 'The applications behind it are unreachable from outside the cluster.']
+  zh: [转发外部流量, 通过 NGINX 按主机名和路径把集群外的请求转发给 Service。, 无法从集群外访问其后的应用。]
   kinds:
   - {kind: VirtualServer, group: k8s.nginx.org, en: Routes the HTTP requests for one host to Services., zh: 把一个主机名的 HTTP 请求转发给 Service。}
   - {kind: TransportServer, group: k8s.nginx.org, en: Routes TCP or UDP traffic to Services., zh: 把 TCP 或 UDP 流量转发给 Service。}
@@ -57,8 +57,8 @@
   source: k3s-io/docs docs/networking/networking-services.md
   check: kubectl get ingress -A
   talks: [kube-apiserver, pods]
-  en: [routes external traffic, 'Routes requests from outside the cluster to Services, following Ingresses and IngressRoutes.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [转发外部流量, 按 Ingress 和 IngressRoute 把集群外的请求转发给 Service。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [routes external traffic, 'Routes requests from outside the cluster to Services, following Ingresses and IngressRoutes.', 'The applications behind it are unreachable from outside the cluster.']
+  zh: [转发外部流量, 按 Ingress 和 IngressRoute 把集群外的请求转发给 Service。, 无法从集群外访问其后的应用。]
   parts:
   - names: [helm-install]
     name: Traefik install job
@@ -79,8 +79,8 @@
   source: kubernetes/website content/en/docs/concepts/services-networking/ingress-controllers.md
   check: kubectl get ingress -A
   talks: [kube-apiserver, pods]
-  en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using HAProxy.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [转发外部流量, 通过 HAProxy 按主机名和路径把集群外的请求转发给 Service。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using HAProxy.', 'The applications behind it are unreachable from outside the cluster.']
+  zh: [转发外部流量, 通过 HAProxy 按主机名和路径把集群外的请求转发给 Service。, 无法从集群外访问其后的应用。]
   parts:
   - names: [default-backend]
     name: HAProxy default backend
@@ -109,8 +109,8 @@
   - names: [envoy]
     name: Contour Envoy proxy
     talks: [pods, contour/contour-contour]
-    en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using Envoy.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-    zh: [转发外部流量, 通过 Envoy 按主机名和路径把集群外的请求转发给 Service。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+    en: [routes external traffic, 'Routes requests from outside the cluster to Services by host and path, using Envoy.', 'The applications behind it are unreachable from outside the cluster.']
+    zh: [转发外部流量, 通过 Envoy 按主机名和路径把集群外的请求转发给 Service。, 无法从集群外访问其后的应用。]
   - names: [certgen, contour-contour-certgen]
     name: Contour certificate job
     source: projectcontour/contour examples/contour/02-job-certgen.yaml
@@ -128,8 +128,8 @@
   source: openshift/router README.md
   check: kubectl get routes.route.openshift.io -A
   talks: [kube-apiserver, pods]
-  en: [serves Routes, 'Forwards requests from outside the cluster to pods, following Route objects.', 'If no replica is ready, Routes are unreachable, including the web console and login.']
-  zh: [转发 Route 流量, 按 Route 对象把集群外的请求转发给 Pod。, 如果没有就绪的副本，各 Route 都无法访问，包括 Web 控制台和登录。]
+  en: [serves Routes, 'Forwards requests from outside the cluster to pods, following Route objects.', 'Routes are unreachable, including the web console and login.']
+  zh: [转发 Route 流量, 按 Route 对象把集群外的请求转发给 Pod。, 各 Route 都无法访问，包括 Web 控制台和登录。]
   kinds:
   - {kind: Route, group: route.openshift.io, en: Exposes a Service under a host name through the OpenShift router., zh: 通过 OpenShift 路由器以主机名对外暴露 Service。}
 - id: gke-ingress

@@ -21,8 +21,8 @@
   source: kubernetes/website content/en/docs/concepts/services-networking/ingress-controllers.md
   check: kubectl get ingress -A
   talks: [kube-apiserver, pods]
-  en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'The applications behind it are unreachable from outside the cluster.']
+  zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 无法从集群外访问其后的应用。]
   parts:
   - names: [controller]
     name: Kong ingress controller
@@ -59,8 +59,8 @@
   source: kubernetes/website content/en/docs/concepts/services-networking/ingress-controllers.md
   check: kubectl get mappings -A
   talks: [kube-apiserver, pods]
-  en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'The applications behind it are unreachable from outside the cluster.']
+  zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 无法从集群外访问其后的应用。]
   parts:
   - names: [apiext]
     name: Emissary conversion webhook
@@ -112,8 +112,8 @@
   images: [apisix, apisix-ingress-controller]
   source: kubernetes/website content/en/docs/concepts/services-networking/ingress-controllers.md; apisix.apache.org/docs/ingress-controller/concepts/deployment-architecture
   talks: [pods, apisix/etcd]
-  en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'The applications behind it are unreachable from outside the cluster.']
+  zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 无法从集群外访问其后的应用。]
   parts:
   - names: [ingress-controller]
     name: APISIX ingress controller
@@ -149,8 +149,8 @@
   - names: [gateway]
     name: Higress gateway
     talks: [pods]
-    en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-    zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+    en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'The applications behind it are unreachable from outside the cluster.']
+    zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 无法从集群外访问其后的应用。]
   - names: [controller]
     name: Higress controller
     talks: [kube-apiserver]
@@ -179,8 +179,8 @@
   - names: [gateway-proxy, gloo-proxy]
     name: Gloo proxy
     talks: [pods]
-    en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-    zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+    en: [API gateway, 'Routes external requests to Services, and applies policies such as authentication and rate limits.', 'The applications behind it are unreachable from outside the cluster.']
+    zh: [API 网关, 把外部请求转发给 Service，并执行认证、限流等策略。, 无法从集群外访问其后的应用。]
 - id: kgateway
   name: kgateway
   role: Ingress

@@ -32,7 +32,7 @@
   source: metallb/metallb website/content/concepts/_index.md
   check: kubectl get services -A
   talks: [kube-apiserver]
-  en: [external IP addresses, 'Gives LoadBalancer Services an IP address from a pool, and announces it to the network.', 'New Services get no external IP address, or assigned addresses become unreachable.']
+  en: [external IP addresses, 'Gives LoadBalancer Services an IP address from a pool, and announces it to the network.', 'New Services get no external IP, or assigned addresses become unreachable.']
   zh: [提供外部 IP, 从地址池为 LoadBalancer Service 分配 IP，并向网络宣告。, 新的 Service 得不到外部 IP，或已分配的地址无法访问。]
   parts:
   - names: [controller]
@@ -44,7 +44,7 @@
   - names: [speaker]
     name: MetalLB speaker
     talks: [kube-apiserver]
-    en: [announces IP addresses, 'Announces the external IP addresses of Services from its node, by ARP or BGP.', 'Addresses that this node announced can become unreachable, unless another node announces them.']
+    en: [announces IP addresses, 'Announces the external IP addresses of Services from its node, by ARP or BGP.', 'External IPs of Services are unreachable, unless another node announces them.']
     zh: [宣告 IP 地址, 在本节点上通过 ARP 或 BGP 宣告 Service 的外部 IP。, 该节点宣告的地址可能无法访问，除非有其他节点宣告这些地址。]
   - names: [operator-controller]
     name: MetalLB operator
@@ -72,7 +72,7 @@
   source: openelb/openelb README.md
   check: kubectl get services -A
   talks: [kube-apiserver]
-  en: [external IP addresses, 'Gives LoadBalancer Services an IP address from a pool, and announces it to the network.', 'New Services get no external IP address, or assigned addresses become unreachable.']
+  en: [external IP addresses, 'Gives LoadBalancer Services an IP address from a pool, and announces it to the network.', 'New Services get no external IP, or assigned addresses become unreachable.']
   zh: [提供外部 IP, 从地址池为 LoadBalancer Service 分配 IP，并向网络宣告。, 新的 Service 得不到外部 IP，或已分配的地址无法访问。]
   kinds:
   - {kind: Eip, group: network.kubesphere.io, en: Lists the IP addresses that LoadBalancer Services can get., zh: 列出可分配给 LoadBalancer Service 的 IP 地址。}
@@ -86,7 +86,7 @@
   source: purelb.io/docs/overview/architecture/
   check: kubectl get services -A
   talks: [kube-apiserver]
-  en: [external IP addresses, 'Gives LoadBalancer Services an IP address from a pool, and announces it to the network.', 'New Services get no external IP address, or assigned addresses become unreachable.']
+  en: [external IP addresses, 'Gives LoadBalancer Services an IP address from a pool, and announces it to the network.', 'New Services get no external IP, or assigned addresses become unreachable.']
   zh: [提供外部 IP, 从地址池为 LoadBalancer Service 分配 IP，并向网络宣告。, 新的 Service 得不到外部 IP，或已分配的地址无法访问。]
   parts:
   - names: [allocator]
@@ -97,7 +97,7 @@
     zh: [分配 IP 地址, 从地址池为每个 LoadBalancer Service 分配 IP。, 新的 LoadBalancer Service 得不到外部 IP。已分配的地址不受影响。]
   - names: [lbnodeagent]
     name: PureLB node agent
-    en: [announces IP addresses, Configures Linux networking on its node to announce the external IP addresses of Services., 'Addresses that this node announced can become unreachable, unless another node announces them.']
+    en: [announces IP addresses, Configures Linux networking on its node to announce the external IP addresses of Services., 'External IPs of Services are unreachable, unless another node announces them.']
     zh: [宣告 IP 地址, 配置本节点的 Linux 网络，以宣告 Service 的外部 IP。, 该节点宣告的地址可能无法访问，除非有其他节点宣告这些地址。]
   kinds:
   - {kind: ServiceGroup, group: purelb.io, en: Lists the IP addresses that LoadBalancer Services can get., zh: 列出可分配给 LoadBalancer Service 的 IP 地址。}

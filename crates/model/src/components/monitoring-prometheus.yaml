@@ -61,7 +61,7 @@
     - names: [admission-webhook]
       name: Prometheus Operator webhook
       source: prometheus-operator/prometheus-operator Documentation/platform/webhook.md
-      en: [validates alert rules, Validates PrometheusRules and AlertmanagerConfigs before the API server stores them., 'Changes to these objects are rejected or go unchecked, depending on the webhook''s failurePolicy.']
+      en: [validates alert rules, Validates PrometheusRules and AlertmanagerConfigs before the API server stores them., 'Changes to its objects are rejected or go unchecked. Its failurePolicy decides which.']
       zh: [校验告警规则, 在 API Server 保存 PrometheusRule 和 AlertmanagerConfig 之前进行校验。, 这些对象的变更会被拒绝或跳过校验，取决于 Webhook 的 failurePolicy。]
   kinds:
     - {kind: Prometheus, group: monitoring.coreos.com, en: Declares Prometheus servers and selects their monitors and rules., zh: 声明 Prometheus 实例，并选择其监控目标和规则。}

@@ -38,8 +38,8 @@
   cni: calico
   source: tigera/docs calico/reference/architecture/overview.mdx
   talks: [kube-apiserver]
-  en: [relays Calico updates, 'Relays cluster changes to all calico-node pods, which reduces the load on the API server.', 'If no replica is left, calico-node gets no updates, so new pods and policy changes do not work.']
-  zh: [分发网络变更, 把集群变更分发给所有 calico-node，以减轻 API Server 的负载。, 所有副本都停止后，calico-node 收不到更新，新 Pod 网络不通，策略变更不会生效。]
+  en: [relays Calico updates, 'Relays cluster changes to all calico-node pods, which reduces the load on the API server.', 'calico-node gets no updates, so new pods and policy changes do not work.']
+  zh: [分发网络变更, 把集群变更分发给所有 calico-node，以减轻 API Server 的负载。, calico-node 收不到更新，新 Pod 网络不通，策略变更不会生效。]
   parts:
     - names: [autoscaler]
       name: Typha autoscaler
@@ -128,7 +128,7 @@
   cni: canal
   source: kubernetes/website content/en/docs/concepts/cluster-administration/addons.md
   talks: [kube-apiserver]
-  en: [connects pods, 'Connects pods across nodes with Flannel, and enforces network policies with Calico.', 'New pods on that node may have no connectivity, and network changes are not applied there.']
+  en: [connects pods, 'Connects pods across nodes with Flannel, and enforces network policies with Calico.', 'New pods on that node may have no connectivity. Network changes are not applied there.']
   zh: [连通 Pod 网络, 用 Flannel 连通不同节点上的 Pod，用 Calico 执行网络策略。, 该节点上的新 Pod 可能网络不通，网络变更也不会在该节点生效。]
 - id: flannel
   name: Flannel
@@ -140,7 +140,7 @@
   cni: flannel
   source: flannel-io/flannel Documentation/running.md
   talks: [kube-apiserver]
-  en: [connects pods, 'Sets up its node''s pod subnet and the routes to other nodes, usually over VXLAN.', 'A new or rebooted node has no working pod network, and routes are not updated. Existing routes usually keep working.']
+  en: [connects pods, 'Sets up its node''s pod subnet and the routes to other nodes, usually over VXLAN.', 'A new or rebooted node has no working pod network. Routes are not updated. Existing routes usually keep working.']
   zh: [连通 Pod 网络, 配置本节点的 Pod 子网和通往其他节点的路由，通常使用 VXLAN。, 新加入或重启后的节点上，Pod 网络无法正常工作，路由也不再更新。现有路由通常仍然有效。]
 - id: cilium
   name: Cilium

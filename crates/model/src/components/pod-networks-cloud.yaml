@@ -41,7 +41,7 @@
   source: Azure/azure-container-networking docs/npm.md
   check: kubectl get networkpolicies -A
   talks: [kube-apiserver]
-  en: [enforces network policy, Translates NetworkPolicies into firewall rules on its node., 'Existing rules stay in place, but are not updated for new pods or changed policies.']
+  en: [enforces network policy, Translates NetworkPolicies into firewall rules on its node., 'Rules are not updated for new pods or changed policies. Existing rules stay in place.']
   zh: [执行网络策略, 把 NetworkPolicy 转换为本节点的防火墙规则。, 现有规则保持不变，但不再随新 Pod 或策略变更而更新。]
 - id: ip-masq-agent
   name: IP masquerade agent

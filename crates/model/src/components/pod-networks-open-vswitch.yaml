@@ -9,7 +9,7 @@
   source: antrea-io/antrea docs/design/architecture.md
   check: kubectl get antreaagentinfos
   talks: [kube-apiserver, antrea-controller]
-  en: [connects pods, Connects the pods of its node and enforces network policies with Open vSwitch., 'New pods cannot start on that node, and running pods there can lose connectivity.']
+  en: [connects pods, Connects the pods of its node and enforces network policies with Open vSwitch., 'New pods cannot start on that node, and running ones can lose connectivity.']
   zh: [连通 Pod 网络, 用 Open vSwitch 连通本节点的 Pod 并执行网络策略。, 新 Pod 无法在该节点启动，该节点上已运行的 Pod 也可能断网。]
   parts:
     - names: [node-init]
@@ -30,7 +30,7 @@
   source: antrea-io/antrea docs/design/architecture.md
   check: kubectl get antreacontrollerinfos
   talks: [kube-apiserver]
-  en: [distributes policies, 'Calculates which network policies apply on each node, and sends them to the Antrea agents.', 'Existing rules stay in place, but are not updated for new pods or changed policies.']
+  en: [distributes policies, 'Calculates which network policies apply on each node, and sends them to the Antrea agents.', 'Rules are not updated for new pods or changed policies. Existing rules stay in place.']
   zh: [分发网络策略, 计算每个节点适用的网络策略，并发送给 Antrea 代理。, 现有规则保持不变，但不再随新 Pod 或策略变更而更新。]
 - id: kube-ovn
   name: Kube-OVN
@@ -55,8 +55,8 @@
   source: kubeovn/docs docs/reference/architecture.en.md
   check: kubectl get subnets.kubeovn.io
   talks: [kube-apiserver]
-  en: [configures OVN, 'Allocates pod addresses, and translates Services, subnets and network policies into OVN configuration.', 'If no replica is left, new pods get no network, and Service and policy changes are not applied.']
-  zh: [配置 OVN, 分配 Pod 地址，并把 Service、子网和网络策略转换为 OVN 配置。, 所有副本都停止后，新 Pod 没有网络，Service 和策略的变更不会生效。]
+  en: [configures OVN, 'Allocates pod addresses, and translates Services, subnets and network policies into OVN configuration.', 'New pods get no network, and Service and policy changes are not applied.']
+  zh: [配置 OVN, 分配 Pod 地址，并把 Service、子网和网络策略转换为 OVN 配置。, 新 Pod 没有网络，Service 和策略的变更不会生效。]
   parts:
     - names: [ovn-central]
       name: OVN central
@@ -69,7 +69,7 @@
     - names: [webhook]
       name: Kube-OVN webhook
       source: kubeovn/docs docs/guide/webhook.en.md
-      en: [detects IP conflicts, Rejects pods and subnets whose addresses conflict with existing ones., 'Changes to these objects are rejected or go unchecked, depending on the webhook''s failurePolicy.']
+      en: [detects IP conflicts, Rejects pods and subnets whose addresses conflict with existing ones., 'Changes to its objects are rejected or go unchecked. Its failurePolicy decides which.']
       zh: [检测地址冲突, 拒绝地址与现有资源冲突的 Pod 和子网。, 对这些对象的变更会被拒绝或跳过校验，取决于 Webhook 的 failurePolicy。]
 - id: kube-ovn-node
   name: Kube-OVN node services
@@ -109,14 +109,14 @@
   cni: ovn-kubernetes
   source: ovn-org/ovn-kubernetes docs/design/architecture.md
   talks: [kube-apiserver]
-  en: [allocates node subnets, Assigns a pod subnet to each node of the OVN network., 'If no replica is left, new nodes get no pod network. Existing traffic continues.']
-  zh: [分配节点子网, 为 OVN 网络中的每个节点分配 Pod 子网。, 所有副本都停止后，新节点没有 Pod 网络。现有流量不受影响。]
+  en: [allocates node subnets, Assigns a pod subnet to each node of the OVN network., 'New nodes get no pod network. Existing traffic continues.']
+  zh: [分配节点子网, 为 OVN 网络中的每个节点分配 Pod 子网。, 新节点没有 Pod 网络。现有流量不受影响。]
   parts:
     - names: [ovnkube-master]
       name: OVN-Kubernetes master
       talks: [kube-apiserver]
-      en: [configures OVN, 'Allocates pod addresses, and translates Services and network policies into OVN configuration.', 'If no replica is left, new pods get no network, and Service and policy changes are not applied.']
-      zh: [配置 OVN, 分配 Pod 地址，并把 Service 和网络策略转换为 OVN 配置。, 所有副本都停止后，新 Pod 没有网络，Service 和策略的变更不会生效。]
+      en: [configures OVN, 'Allocates pod addresses, and translates Services and network policies into OVN configuration.', 'New pods get no network, and Service and policy changes are not applied.']
+      zh: [配置 OVN, 分配 Pod 地址，并把 Service 和网络策略转换为 OVN 配置。, 新 Pod 没有网络，Service 和策略的变更不会生效。]
     - names: [ovnkube-db]
       name: OVN databases
       en: [stores OVN state, 'Runs the OVN databases, which hold the virtual network and its logical flows.', 'Without a majority of replicas, new pods get no network. Existing traffic usually continues.']
@@ -156,7 +156,7 @@
   cni: nsx
   source: docs.vmware.com/en/VMware-NSX-T-Data-Center/3.1/ncp-kubernetes/GUID-7E5E7D7B-B03E-43FA-A9D2-D627A41F0E47.html
   talks: [kube-apiserver]
-  en: [connects pods, 'Connects the pods of its node to the NSX network, and forwards Service traffic.', 'New pods cannot start on that node, and running pods there can lose connectivity.']
+  en: [connects pods, 'Connects the pods of its node to the NSX network, and forwards Service traffic.', 'New pods cannot start on that node, and running ones can lose connectivity.']
   zh: [连通 Pod 网络, 把本节点的 Pod 接入 NSX 网络，并转发 Service 流量。, 新 Pod 无法在该节点启动，该节点上已运行的 Pod 也可能断网。]
 - id: nsx-ncp
   name: VMware NSX Container Plugin
@@ -167,8 +167,8 @@
   cni: nsx
   source: docs.vmware.com/en/VMware-NSX-T-Data-Center/3.1/ncp-kubernetes/GUID-7E5E7D7B-B03E-43FA-A9D2-D627A41F0E47.html
   talks: [kube-apiserver, backend]
-  en: [configures NSX, 'Creates networks, ports and firewall rules in NSX Manager for the cluster''s objects.', 'If no replica is left, new pods get no network and network changes are not applied.']
-  zh: [配置 NSX, 根据集群对象在 NSX Manager 中创建网络、端口和防火墙规则。, 所有副本都停止后，新 Pod 没有网络，网络变更不会生效。]
+  en: [configures NSX, 'Creates networks, ports and firewall rules in NSX Manager for the cluster''s objects.', 'New pods get no network and network changes are not applied.']
+  zh: [配置 NSX, 根据集群对象在 NSX Manager 中创建网络、端口和防火墙规则。, 新 Pod 没有网络，网络变更不会生效。]
   parts:
     - names: [bootstrap]
       name: NSX bootstrap

@@ -8,7 +8,7 @@
   cni: weave-net
   source: kubernetes/website content/en/docs/concepts/cluster-administration/addons.md
   talks: [kube-apiserver]
-  en: [connects pods, 'Assigns pod addresses, connects nodes in an overlay network and enforces network policies.', 'New pods cannot start on that node, and running pods there can lose connectivity.']
+  en: [connects pods, 'Assigns pod addresses, connects nodes in an overlay network and enforces network policies.', 'New pods cannot start on that node, and running ones can lose connectivity.']
   zh: [连通 Pod 网络, 分配 Pod 地址，用覆盖网络连通各节点，并执行网络策略。, 新 Pod 无法在该节点启动，该节点上已运行的 Pod 也可能断网。]
 - id: kube-router
   name: kube-router
@@ -30,7 +30,7 @@
   cni: kindnet
   source: kubernetes-sigs/kind images/kindnetd/README.md
   talks: [kube-apiserver]
-  en: [connects pods, 'Writes its node''s CNI configuration, and adds routes to the pods of other nodes.', 'A new or rebooted node has no working pod network, and routes are not updated. Existing routes usually keep working.']
+  en: [connects pods, 'Writes its node''s CNI configuration, and adds routes to the pods of other nodes.', 'A new or rebooted node has no working pod network. Routes are not updated. Existing routes usually keep working.']
   zh: [连通 Pod 网络, 生成本节点的 CNI 配置，并添加通往其他节点上 Pod 的路由。, 新加入或重启后的节点上，Pod 网络无法正常工作，路由也不再更新。现有路由通常仍然有效。]
 - id: kilo
   name: Kilo
@@ -52,7 +52,7 @@
   prefixes: [romana-agent]
   cni: romana
   source: kubernetes/website content/en/docs/concepts/cluster-administration/addons.md
-  en: [connects pods, 'Connects pods with layer 3 routes, and enforces network policies.', 'New pods on that node may have no connectivity, and network changes are not applied there.']
+  en: [connects pods, 'Connects pods with layer 3 routes, and enforces network policies.', 'New pods on that node may have no connectivity. Network changes are not applied there.']
   zh: [连通 Pod 网络, 用三层路由连通 Pod，并执行网络策略。, 该节点上的新 Pod 可能网络不通，网络变更也不会在该节点生效。]
 - id: contiv
   name: Contiv
@@ -61,7 +61,7 @@
   prefixes: [contiv-netplugin, contiv-vswitch]
   cni: contiv
   source: kubernetes/website content/en/docs/concepts/cluster-administration/addons.md
-  en: [connects pods, 'Connects the pods of its node through a virtual switch, and enforces network policies.', 'New pods cannot start on that node, and running pods there can lose connectivity.']
+  en: [connects pods, 'Connects the pods of its node through a virtual switch, and enforces network policies.', 'New pods cannot start on that node, and running ones can lose connectivity.']
   zh: [连通 Pod 网络, 通过虚拟交换机连通本节点的 Pod，并执行网络策略。, 新 Pod 无法在该节点启动，该节点上已运行的 Pod 也可能断网。]
 - id: contrail
   name: Contrail
@@ -70,7 +70,7 @@
   prefixes: [contrail-agent, contrail-vrouter]
   cni: contrail
   source: kubernetes/website content/en/docs/concepts/cluster-administration/addons.md
-  en: [connects pods, 'Connects the pods of its node to Contrail''s virtual networks, and enforces their policies.', 'New pods cannot start on that node, and running pods there can lose connectivity.']
+  en: [connects pods, 'Connects the pods of its node to Contrail''s virtual networks, and enforces their policies.', 'New pods cannot start on that node, and running ones can lose connectivity.']
   zh: [连通 Pod 网络, 把本节点的 Pod 接入 Contrail 虚拟网络，并执行其策略。, 新 Pod 无法在该节点启动，该节点上已运行的 Pod 也可能断网。]
 - id: hybridnet
   name: Hybridnet
@@ -92,8 +92,8 @@
   source: alibaba/hybridnet docs/components.md
   check: kubectl get ipinstances -A
   talks: [kube-apiserver]
-  en: [assigns pod addresses, 'Allocates addresses to new pods, and releases those of deleted pods.', 'If no replica is left, new pods get no network and network changes are not applied. Existing traffic continues.']
-  zh: [分配 Pod 地址, 为新 Pod 分配地址，并回收已删除 Pod 的地址。, 所有副本都停止后，新 Pod 没有网络，网络变更不会生效。现有流量不受影响。]
+  en: [assigns pod addresses, 'Allocates addresses to new pods, and releases those of deleted pods.', 'New pods get no network and network changes are not applied. Existing traffic continues.']
+  zh: [分配 Pod 地址, 为新 Pod 分配地址，并回收已删除 Pod 的地址。, 新 Pod 没有网络，网络变更不会生效。现有流量不受影响。]
   parts:
     - names: [webhook]
       name: Hybridnet webhook

@@ -9,12 +9,12 @@
   source: openshift/cluster-network-operator docs/operands.md
   check: kubectl get network-attachment-definitions -A
   talks: [kube-apiserver]
-  en: [adds pod interfaces, Calls other CNI plugins to give pods more than one network interface., 'New pods on that node may stay in ContainerCreating, even those with one interface. Running pods are not affected.']
+  en: [adds pod interfaces, Calls other CNI plugins to give pods more than one network interface., 'New pods on that node may stay in ContainerCreating, even with one interface. Running pods are not affected.']
   zh: [提供多网卡, 调用其他 CNI 插件，为 Pod 提供多块网卡。, 该节点上的新 Pod 可能卡在 ContainerCreating，单网卡的 Pod 也不例外。已运行的 Pod 不受影响。]
   parts:
     - names: [admission-controller]
       name: Multus admission controller
-      en: [validates networks, Validates the settings for additional pod networks when they are submitted., 'Changes to these objects are rejected or go unchecked, depending on the webhook''s failurePolicy.']
+      en: [validates networks, Validates the settings for additional pod networks when they are submitted., 'Changes to its objects are rejected or go unchecked. Its failurePolicy decides which.']
       zh: [校验网络配置, 在提交时校验 Pod 附加网络的配置。, 对这些对象的变更会被拒绝或跳过校验，取决于 Webhook 的 failurePolicy。]
     - names: [additional-cni-plugins]
       name: Multus additional CNI plugins

@@ -16,7 +16,7 @@
       name: cert-manager webhook
       source: cert-manager/website content/docs/concepts/webhook.md
       talks: [kube-apiserver]
-      en: [validates objects, Validates cert-manager objects before the API server stores them., Creating or changing Certificates and Issuers fails with "failed calling webhook". Renewals also fail.]
+      en: [validates objects, Validates cert-manager objects before the API server stores them., Changes to Certificates and Issuers fail with "failed calling webhook". Renewals also fail.]
       zh: [校验证书对象, 在 API Server 保存 cert-manager 对象之前进行校验。, 创建或修改 Certificate 和 Issuer 时报“failed calling webhook”，续期也会失败。]
     - names: [cainjector]
       name: cert-manager CA injector

@@ -7,8 +7,8 @@
   namespaces: [istio-system, istio-operator]
   source: istio/istio.io content/en/docs/ops/deployment/architecture/index.md
   talks: [kube-apiserver]
-  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'If no replica is ready, new pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
-  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 如果没有就绪的副本，新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
+  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'New pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
+  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
   parts:
   - names: [pilot]
     name: Istio Pilot
@@ -28,7 +28,7 @@
   - names: [sidecar-injector]
     name: Istio sidecar injector
     source: istio/istio.io content/en/docs/setup/additional-setup/sidecar-injection/index.md
-    en: [injects sidecars, Adds the Istio sidecar to new pods that have injection enabled., 'These pods are rejected or start without the sidecar, depending on the failure policy of the webhook.']
+    en: [injects sidecars, Adds the Istio sidecar to new pods that have injection enabled., 'New pods of the mesh are rejected or start without the sidecar. The failurePolicy of the webhook decides which.']
     zh: [注入 sidecar, 为启用了注入的新 Pod 添加 Istio sidecar。, 这些 Pod 会被拒绝创建或不带 sidecar 启动，取决于 Webhook 的失败策略。]
   - names: [operator]
     name: Istio operator
@@ -76,20 +76,20 @@
   source: istio/istio.io content/en/docs/concepts/traffic-management/index.md
   check: kubectl get gateways.networking.istio.io -A
   talks: [istiod, pods]
-  en: [gateway to the mesh, Routes requests from outside the cluster to the Services in the mesh., 'If no replica is ready, the applications behind it are unreachable from outside the cluster.']
-  zh: [网格入口网关, 把集群外的请求转发给网格中的 Service。, 如果没有就绪的副本，就无法从集群外访问其后的应用。]
+  en: [gateway to the mesh, Routes requests from outside the cluster to the Services in the mesh., 'The applications behind it are unreachable from outside the cluster.']
+  zh: [网格入口网关, 把集群外的请求转发给网格中的 Service。, 无法从集群外访问其后的应用。]
   parts:
   - names: [egressgateway, egress]
     name: Istio egress gateway
     talks: [istiod]
-    en: [outbound gateway, Forwards outbound traffic from the mesh., 'If no replica is ready, outbound requests that are routed through it fail.']
-    zh: [出口网关, 转发网格的出站流量。, 如果没有就绪的副本，经由它的出站请求会失败。]
+    en: [outbound gateway, Forwards outbound traffic from the mesh., 'Outbound requests that are routed through it fail.']
+    zh: [出口网关, 转发网格的出站流量。, 经由它的出站请求会失败。]
   - names: [eastwestgateway]
     name: Istio east-west gateway
     source: istio/istio.io content/en/docs/setup/install/multicluster/multi-primary_multi-network/index.md
     talks: [istiod, pods]
-    en: [connects clusters, Forwards mesh traffic from other clusters to local services., 'If no replica is ready, requests from other clusters fail.']
-    zh: [连通多个集群, 把来自其他集群的网格流量转发给本集群的服务。, 如果没有就绪的副本，来自其他集群的请求会失败。]
+    en: [connects clusters, Forwards mesh traffic from other clusters to local services., 'Requests from other clusters fail.']
+    zh: [连通多个集群, 把来自其他集群的网格流量转发给本集群的服务。, 来自其他集群的请求会失败。]
 - id: istio-cni
   name: Istio CNI agent
   role: Mesh
@@ -134,15 +134,15 @@
   namespaces: [linkerd, linkerd-viz, linkerd-cni, linkerd-jaeger]
   source: linkerd/website linkerd.io/content/2.11/reference/architecture.md
   talks: [kube-apiserver]
-  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'If no replica is ready, new pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
-  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 如果没有就绪的副本，新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
+  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'New pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
+  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
   parts:
   - names: [destination]
     name: Linkerd destination
     source: linkerd/website linkerd.io/content/2.11/reference/architecture.md; linkerd/linkerd2 charts/linkerd-control-plane/templates/destination.yaml
     talks: [kube-apiserver, linkerd/identity]
-    en: [service discovery, 'Sends endpoints, routes and policies to the Linkerd proxies.', 'If no replica is ready, proxies cannot look up endpoints. Requests to new destinations or replaced pods can fail.']
-    zh: [服务发现, 向 Linkerd 代理下发端点、路由和策略。, 如果没有就绪的副本，代理无法查询端点，发往新目标或被替换的 Pod 的请求可能失败。]
+    en: [service discovery, 'Sends endpoints, routes and policies to the Linkerd proxies.', 'Proxies cannot look up endpoints. Requests to new destinations or replaced pods can fail.']
+    zh: [服务发现, 向 Linkerd 代理下发端点、路由和策略。, 代理无法查询端点，发往新目标或被替换的 Pod 的请求可能失败。]
   - names: [identity]
     name: Linkerd identity
     source: linkerd/website linkerd.io/content/2.11/reference/architecture.md; linkerd/linkerd2 charts/linkerd-control-plane/templates/identity-rbac.yaml
@@ -153,7 +153,7 @@
     name: Linkerd proxy injector
     source: linkerd/website linkerd.io/content/2.11/reference/architecture.md; linkerd/linkerd2 charts/linkerd-control-plane/templates/proxy-injector.yaml
     talks: [kube-apiserver, linkerd/identity, linkerd/destination]
-    en: [injects sidecars, Adds the Linkerd sidecar to new pods that have injection enabled., 'These pods are rejected or start without the sidecar, depending on the failure policy of the webhook.']
+    en: [injects sidecars, Adds the Linkerd sidecar to new pods that have injection enabled., 'New pods of the mesh are rejected or start without the sidecar. The failurePolicy of the webhook decides which.']
     zh: [注入 sidecar, 为启用了注入的新 Pod 添加 Linkerd sidecar。, 这些 Pod 会被拒绝创建或不带 sidecar 启动，取决于 Webhook 的失败策略。]
   - names: [cni]
     name: Linkerd CNI plugin
@@ -216,14 +216,14 @@
     name: Consul injector
     source: hashicorp/consul-helm templates/connect-inject-mutatingwebhook.yaml
     talks: [kube-apiserver]
-    en: [injects sidecars, Adds the Consul sidecar to new pods that have injection enabled., 'If no replica is ready, its webhook rejects new pods by default, even pods that do not use the mesh.']
-    zh: [注入 sidecar, 为启用了注入的新 Pod 添加 Consul sidecar。, 如果没有就绪的副本，其 Webhook 默认会拒绝创建新 Pod，不使用网格的 Pod 也不例外。]
+    en: [injects sidecars, Adds the Consul sidecar to new pods that have injection enabled., 'Its webhook rejects new pods by default, even pods that do not use the mesh.']
+    zh: [注入 sidecar, 为启用了注入的新 Pod 添加 Consul sidecar。, 其 Webhook 默认会拒绝创建新 Pod，不使用网格的 Pod 也不例外。]
   - names: [mesh-gateway]
     name: Consul mesh gateway
     source: developer.hashicorp.com/consul/docs/east-west/mesh-gateway/federation
     talks: [pods]
-    en: [connects clusters, Forwards mesh traffic from other clusters to local services., 'If no replica is ready, cross-cluster requests that are routed through it fail.']
-    zh: [连通多个集群, 把来自其他集群的网格流量转发给本集群的服务。, 如果没有就绪的副本，经由它的跨集群请求会失败。]
+    en: [connects clusters, Forwards mesh traffic from other clusters to local services., 'Cross-cluster requests that are routed through it fail.']
+    zh: [连通多个集群, 把来自其他集群的网格流量转发给本集群的服务。, 经由它的跨集群请求会失败。]
   - names: [sync-catalog]
     name: Consul catalog sync
     talks: [kube-apiserver]
@@ -248,19 +248,19 @@
   source: kumahq/kuma README.md
   check: kubectl get dataplanes.kuma.io -A
   talks: [kube-apiserver]
-  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'If no replica is ready, new pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
-  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 如果没有就绪的副本，新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
+  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'New pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
+  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
   parts:
   - names: [ingress]
     name: Kuma zone ingress
     talks: [pods]
-    en: [connects clusters, Forwards mesh traffic from other clusters to local services., 'If no replica is ready, requests from other clusters fail.']
-    zh: [连通多个集群, 把来自其他集群的网格流量转发给本集群的服务。, 如果没有就绪的副本，来自其他集群的请求会失败。]
+    en: [connects clusters, Forwards mesh traffic from other clusters to local services., 'Requests from other clusters fail.']
+    zh: [连通多个集群, 把来自其他集群的网格流量转发给本集群的服务。, 来自其他集群的请求会失败。]
   - names: [egress]
     name: Kuma zone egress
     source: developer.konghq.com/docs/2.11/production/cp-deployment/zoneegress
-    en: [outbound gateway, Forwards outbound traffic from the mesh., 'If no replica is ready, outbound requests that are routed through it fail.']
-    zh: [出口网关, 转发网格的出站流量。, 如果没有就绪的副本，经由它的出站请求会失败。]
+    en: [outbound gateway, Forwards outbound traffic from the mesh., 'Outbound requests that are routed through it fail.']
+    zh: [出口网关, 转发网格的出站流量。, 经由它的出站请求会失败。]
   kinds:
   - {kind: Mesh, group: kuma.io, en: Defines one isolated mesh and its mutual TLS settings., zh: 定义一个隔离的网格及其双向 TLS 设置。}
   - {kind: MeshTrafficPermission, group: kuma.io, en: Allows or denies traffic between services., zh: 允许或拒绝服务之间的流量。}
@@ -273,12 +273,12 @@
   images: [osm-controller]
   source: openservicemesh/osm README.md
   talks: [kube-apiserver]
-  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'If no replica is ready, new pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
-  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 如果没有就绪的副本，新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
+  en: [mesh control plane, 'Configures the proxies that encrypt and route traffic between pods, and issues their certificates.', 'New pods cannot join the mesh. Existing traffic can fail when pods are replaced or certificates expire.']
+  zh: [网格控制平面, 配置负责加密和路由 Pod 间流量的代理，并为其签发证书。, 新 Pod 无法加入网格；Pod 被替换或证书过期后，现有流量可能中断。]
   parts:
   - names: [injector]
     name: OSM injector
-    en: [injects sidecars, Adds the Envoy sidecar to new pods that have injection enabled., 'These pods are rejected or start without the sidecar, depending on the failure policy of the webhook.']
+    en: [injects sidecars, Adds the Envoy sidecar to new pods that have injection enabled., 'New pods of the mesh are rejected or start without the sidecar. The failurePolicy of the webhook decides which.']
     zh: [注入 sidecar, 为启用了注入的新 Pod 添加 Envoy sidecar。, 这些 Pod 会被拒绝创建或不带 sidecar 启动，取决于 Webhook 的失败策略。]
   - names: [bootstrap]
     name: OSM bootstrap
@@ -336,7 +336,7 @@
     zh: [签发证书, 签发 sidecar 进行双向 TLS 所用的证书。, 新的 sidecar 得不到证书；运行中的 sidecar 在证书过期后无法建立连接。]
   - names: [sidecar-injector]
     name: Dapr sidecar injector
-    en: [injects sidecars, Adds the Dapr sidecar to new pods that have injection enabled., 'These pods are rejected or start without the sidecar, depending on the failure policy of the webhook.']
+    en: [injects sidecars, Adds the Dapr sidecar to new pods that have injection enabled., 'New pods of the mesh are rejected or start without the sidecar. The failurePolicy of the webhook decides which.']
     zh: [注入 sidecar, 为启用了注入的新 Pod 添加 Dapr sidecar。, 这些 Pod 会被拒绝创建或不带 sidecar 启动，取决于 Webhook 的失败策略。]
   - names: [dashboard]
     name: Dapr dashboard

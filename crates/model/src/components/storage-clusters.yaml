@@ -9,7 +9,7 @@
   source: mayastor.gitbook.io/introduction/basic-architecture
   check: kubectl get diskpools -A
   talks: [kube-apiserver]
-  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Depending on the part that stops, volumes cannot be created or attached, or become unavailable.']
+  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Volumes cannot be created or attached, or become unavailable. That depends on the part that stops.']
   zh: [多副本存储卷, 提供在多个节点的磁盘间复制的块存储卷。, 视停止的组件而定，存储卷可能无法创建、无法挂接或变得不可用。]
   parts:
   - names: [io-engine]
@@ -62,7 +62,7 @@
   source: 2.13.docs.portworx.com/reference/crd/storage-cluster/
   check: kubectl get storagenodes -A
   talks: [kube-apiserver]
-  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Depending on the part that stops, volumes cannot be created or attached, or become unavailable.']
+  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Volumes cannot be created or attached, or become unavailable. That depends on the part that stops.']
   zh: [多副本存储卷, 提供在多个节点的磁盘间复制的块存储卷。, 视停止的组件而定，存储卷可能无法创建、无法挂接或变得不可用。]
   parts:
   - names: [operator]
@@ -105,7 +105,7 @@
   source: piraeusdatastore/piraeus-operator docs/explanation/components.md
   check: kubectl get pvc -A
   talks: [kube-apiserver]
-  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Depending on the part that stops, volumes cannot be created or attached, or become unavailable.']
+  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Volumes cannot be created or attached, or become unavailable. That depends on the part that stops.']
   zh: [多副本存储卷, 提供在多个节点的磁盘间复制的块存储卷。, 视停止的组件而定，存储卷可能无法创建、无法挂接或变得不可用。]
   parts:
   - names: [linstor-controller, cs-controller]
@@ -183,8 +183,8 @@
     zh: [存储数据, 在自己的磁盘上存储文件内容。, 在别处没有健康副本的数据将不可用。]
   - names: [filer]
     name: SeaweedFS filer
-    en: [serves directories, Maps directories and file names to the stored data., 'If no replica is ready, access by path or through S3 fails.']
-    zh: [提供目录结构, 把目录和文件名映射到所存储的数据。, 如果没有就绪的副本，按路径或通过 S3 的访问会失败。]
+    en: [serves directories, Maps directories and file names to the stored data., 'Access by path or through S3 fails.']
+    zh: [提供目录结构, 把目录和文件名映射到所存储的数据。, 按路径或通过 S3 的访问会失败。]
   - names: [controller]
     name: SeaweedFS CSI controller
     source: kubernetes-csi/docs book/src/deploying.md

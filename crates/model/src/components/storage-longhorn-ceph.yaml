@@ -9,7 +9,7 @@
   source: longhorn/longhorn README.md
   check: kubectl get volumes.longhorn.io -A
   talks: [kube-apiserver]
-  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Depending on the part that stops, volumes cannot be created or attached, or become unavailable.']
+  en: [replicated volumes, Provides block volumes that are replicated across the nodes' disks., 'Volumes cannot be created or attached, or become unavailable. That depends on the part that stops.']
   zh: [多副本存储卷, 提供在多个节点的磁盘间复制的块存储卷。, 视停止的组件而定，存储卷可能无法创建、无法挂接或变得不可用。]
   parts:
   - names: [longhorn-manager]
@@ -127,7 +127,7 @@
     source: rook/rook Documentation/Getting-Started/storage-architecture.md; rook/rook Documentation/Troubleshooting/ceph-common-issues.md
     check: kubectl get cephclusters -A
     talks: [kube-apiserver, rook-ceph/ceph-mon]
-    en: [installs Ceph, 'Installs, configures and upgrades Ceph.', 'Failed monitors are not replaced, and changes to the configuration of Ceph are not applied. Ceph keeps running.']
+    en: [installs Ceph, 'Installs, configures and upgrades Ceph.', 'Failed monitors are not replaced, and changes to Ceph are not applied. Ceph keeps running.']
     zh: [安装 Ceph, 安装、配置并升级 Ceph。, 故障的监视器不会被替换，Ceph 的配置变更也不会生效。Ceph 继续运行。]
   - names: [ceph-mon]
     name: Ceph monitor
@@ -165,8 +165,8 @@
     name: Ceph object gateway
     source: rook/rook Documentation/Getting-Started/glossary.md; ceph/ceph doc/radosgw/index.rst
     talks: [rook-ceph/ceph-mon, rook-ceph/ceph-osd]
-    en: [S3 gateway, Serves stored objects through an S3-compatible API., 'If no replica is ready, S3 requests fail.']
-    zh: [S3 网关, 通过兼容 S3 的 API 提供对象存储。, 如果没有就绪的副本，S3 请求会失败。]
+    en: [S3 gateway, Serves stored objects through an S3-compatible API., 'S3 requests fail.']
+    zh: [S3 网关, 通过兼容 S3 的 API 提供对象存储。, S3 请求会失败。]
   - names: [ceph-tools]
     name: Rook toolbox
     source: rook/rook Documentation/Getting-Started/glossary.md; rook/rook deploy/examples/toolbox.yaml
