@@ -1,5 +1,7 @@
 //! Splits English and Chinese prose into sentences.
 
+use crate::i18n::Phrase;
+
 /// The most characters that may stand for a title on a card: two lines.
 pub const MAX_BRIEF_CHARS: usize = 45;
 
@@ -19,6 +21,11 @@ pub fn sentences(text: &str) -> Vec<&str> {
     }
     all.extend(text.get(start..));
     all.into_iter().map(str::trim).filter(|sentence| !sentence.is_empty()).collect()
+}
+
+pub fn first_sentence(text: &Phrase) -> Phrase {
+    let first = |text: &str| sentences(text).first().copied().unwrap_or_default().to_owned();
+    Phrase { en: first(&text.en), zh: first(&text.zh) }
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
-use porthole_base::sentences::sentences;
+use porthole_base::sentences::first_sentence;
 use porthole_model::object_ref::ObjectRef;
 use porthole_model::part::{PartId, Section};
 use porthole_model::records::{custom_kinds, record};
@@ -55,7 +55,7 @@ fn of_object(id: &ObjectRef) -> Purpose {
     }
     // `clusters.example.com` are not what the glossary calls a cluster.
     let kind = kind.split('.').next().filter(|bare| *bare == kind || Kind::parse(bare).is_custom()).unwrap_or_default();
-    named(kind).or_else(|| term_meaning(TermKind::Kind, kind).map(first_sentence).map(plain)).unwrap_or_else(|| {
+    named(kind).or_else(|| term_meaning(TermKind::Kind, kind).map(|meaning| plain(first_sentence(&meaning)))).unwrap_or_else(|| {
         plain(phrase!("A custom resource, which the controller of an add-on reconciles.", "自定义资源，由某个插件的控制器负责调谐。"))
     })
 }
@@ -63,11 +63,6 @@ fn of_object(id: &ObjectRef) -> Purpose {
 fn named(name: &str) -> Option<Purpose> {
     let (_, sentence, without) = PURPOSES.iter().find(|(names, ..)| names.split(' ').any(|it| it == name))?;
     Some(Purpose { sentence: sentence.phrase(), without: *without })
-}
-
-fn first_sentence(text: Phrase) -> Phrase {
-    let first = |text: &str| sentences(text).first().copied().unwrap_or_default().to_owned();
-    Phrase { en: first(&text.en), zh: first(&text.zh) }
 }
 
 #[cfg(test)]
@@ -88,7 +83,7 @@ mod tests {
     fn each_purpose_is_one_sentence_about_something_known() {
         for (names, sentence, without) in PURPOSES {
             prose::check_sentences(names, sentence.en(), sentence.zh());
-            assert_eq!(first_sentence(sentence.phrase()), sentence.phrase(), "{names}");
+            assert_eq!(first_sentence(&sentence.phrase()), sentence.phrase(), "{names}");
             assert!(without.is_none() || names.starts_with(char::is_uppercase), "{names}: an article says what fails without it");
             let is_site = |name: &str| ["runtime", "registry", "external", "configmap"].contains(&name);
             for name in names.split(' ').filter(|it| it.starts_with(char::is_lowercase)) {

@@ -53,6 +53,11 @@ impl Role {
     pub fn is_core(self) -> bool {
         matches!(self, Self::ApiServer | Self::Etcd | Self::ControllerManager | Self::Scheduler)
     }
+
+    /// Whether it must run before the pod network does, and so uses the network of its node.
+    pub fn uses_host_network(self) -> bool {
+        self.is_core() || matches!(self, Self::Cni | Self::KubeProxy)
+    }
 }
 
 /// How a product is deployed.

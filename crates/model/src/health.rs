@@ -102,16 +102,12 @@ pub(super) fn is_healthy_by_itself(it: &Other) -> Option<bool> {
 
 /// `None` if only events show the pod's state, since those cannot contradict themselves.
 fn pod_is_healthy(pod: &Pod) -> Option<bool> {
-    let is_shown = !has_status_from_event(pod) || pod.is_ready() == Some(false);
-    pod.is_well().filter(|_| is_shown).map(|well| well && (pod.has_finished() || pod.unmet_readiness_gate().is_none()))
-}
-
-fn has_status_from_event(pod: &Pod) -> bool {
-    pod.status.as_ref().is_some_and(|status| pod.events.iter().any(|event| event.span == status.span))
+    let is_shown = !pod.has_status_from_event() || pod.is_ready() == Some(false);
+    pod.reported_as_well().filter(|_| is_shown).map(|well| well && (pod.has_finished() || pod.unmet_readiness_gate().is_none()))
 }
 
 fn is_only_in_events(pod: &Pod) -> bool {
-    has_status_from_event(pod) && pod.containers.is_empty() && pod.ready.is_none()
+    pod.has_status_from_event() && pod.containers.is_empty() && pod.ready.is_none()
 }
 
 fn truth(text: &str) -> Option<bool> {

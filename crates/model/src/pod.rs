@@ -9,6 +9,7 @@ use crate::component::{Placement, Recognised};
 use crate::details::Fields;
 use crate::event::Event;
 use crate::object_ref::ObjectRef;
+use crate::query::pods::pod_reason;
 
 /// A pod. A field is `None` or empty if no text shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -231,8 +232,18 @@ impl Pod {
         self.status.as_ref().map_or(PodState::Other, |status| PodState::of(&status.value))
     }
 
+    /// The restarts of all its containers; 0 if the text does not show them.
+    pub fn restart_count(&self) -> u64 {
+        self.restarts.as_ref().map_or(0, |restarts| restarts.value.count)
+    }
+
     pub fn has_restarted(&self) -> bool {
-        self.restarts.as_ref().is_some_and(|restarts| restarts.value.count > 0)
+        self.restart_count() > 0
+    }
+
+    /// Whether a container waits for its next start, or has just failed again. STATUS alternates between the two.
+    pub fn is_in_crash_loop(&self) -> bool {
+        self.state() == PodState::CrashLooping || pod_reason(self) == "Error" && self.restart_count() >= MIN_RESTARTS
     }
 
     /// Whether the pod has finished or is being deleted.
@@ -254,9 +265,9 @@ impl Pod {
     }
 
     /// Whether it has more restarts than hours of age. Without "(5m ago)", the last of them may well be recent.
-    pub(crate) fn restarts_hourly(&self) -> bool {
+    pub fn restarts_hourly(&self) -> bool {
         let hours = self.age_secs.as_ref().map_or(0, |it| u64::try_from(it.value / 3_600).unwrap_or_default());
-        self.restarts.as_ref().is_some_and(|it| it.value.count > hours)
+        self.restart_count() > hours
     }
 
     /// Whether the text only says that it runs, is ready, and has not restarted recently.

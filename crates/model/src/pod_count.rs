@@ -1,5 +1,7 @@
 //! How many pods a text shows, for the sentences that say what was read.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::Cluster;
@@ -17,16 +19,15 @@ pub struct PodCount {
 impl PodCount {
     pub fn new(cluster: &Cluster) -> Self {
         let has_state = |pod: &Pod| pod.status.is_some() || pod.is_ready().is_some();
+        // Looking up the node of every pod would be slow, and few nodes are lost.
+        let lost: BTreeSet<&str> = cluster.nodes.values().filter(|node| cluster.is_lost(node)).map(|node| node.id.name.as_str()).collect();
+        let is_plainly_ready = |pod: &Pod| pod.merely_runs() && pod.node_name().is_some_and(|node| !lost.contains(node));
         let (mut count, mut are_all_placed) = (Self::default(), true);
         for pod in cluster.pods.values().filter(|pod| has_state(pod)) {
             count.total += 1;
-            count.ready += usize::from(pod.node.is_some() && pod.merely_runs() || cluster.is_serving(pod) == Some(true));
+            count.ready += usize::from(is_plainly_ready(pod) || cluster.is_serving(pod) == Some(true));
             are_all_placed &= pod.node.is_some();
         }
-        // Looking up the node of every pod would take longer than correcting the count for the few lost nodes.
-        let on_lost_nodes = cluster.nodes.values().filter(|node| cluster.is_lost(node)).flat_map(|node| cluster.pods_on(&node.id.name));
-        let cut_off = on_lost_nodes.filter(|pod| pod.node.is_some() && pod.merely_runs() && cluster.is_cut_off(pod)).count();
-        count.ready = count.ready.saturating_sub(cut_off);
         if are_all_placed {
             count.nodes = cluster.on_node.keys().filter(|node| cluster.pods_on(node).any(has_state)).count();
         }

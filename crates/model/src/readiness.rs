@@ -57,9 +57,14 @@ impl Pod {
         is_meant_to_run && restarts.value.last_ago_secs.is_some_and(|ago| ago <= HOUR_SECS)
     }
 
-    /// [`Self::is_well`], but events can only show that a pod runs, and not that it is ready.
+    /// [`Self::is_well`], but events can only show that a pod runs, and not that it is ready. Nor can its phase, beside a failed probe or a crash.
     pub fn reported_as_well(&self) -> Option<bool> {
-        let is_inferred = self.status.as_ref().is_some_and(|status| self.events.iter().any(|event| event.span == status.span));
-        self.is_well().filter(|is_well| !(*is_well && is_inferred))
+        let has_failed = || self.events.iter().any(|event| matches!(event.reason.as_str(), "Unhealthy" | "BackOff"));
+        let is_doubted = self.ready.is_none() && !self.has_finished() && has_failed();
+        self.is_well().filter(|is_well| !(*is_well && (is_doubted || self.has_status_from_event())))
+    }
+
+    pub(crate) fn has_status_from_event(&self) -> bool {
+        self.status.as_ref().is_some_and(|status| self.events.iter().any(|event| event.span == status.span))
     }
 }

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use porthole_base::i18n::{Phrase, Text};
 use porthole_base::kind::stem_of;
 use porthole_base::order::equal_range;
+use porthole_base::sentences::first_sentence;
 use porthole_base::strings::{without_generated, without_ordinal};
 
 use crate::cluster::Cluster;
@@ -107,10 +108,9 @@ impl Record {
         self.id.split('/').next().unwrap_or(self.id)
     }
 
-    /// The first sentence of `without`. The others may say what continues, which holds only if nothing else fails.
+    /// The first sentence of `without`. The others may say what continues, which a text can seldom confirm.
     pub fn loss(&self) -> Phrase {
-        let first = |text: &'static str, end: &str| text.split_inclusive(end).next().unwrap_or(text).trim_end().to_owned();
-        Phrase { en: first(self.without.en(), ". "), zh: first(self.without.zh(), "。") }
+        first_sentence(&self.without.phrase())
     }
 
     pub fn talks_to(&self, peer: &str) -> bool {

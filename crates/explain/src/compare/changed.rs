@@ -97,10 +97,9 @@ fn trend_of_pod(old: &Pod, new: &Pod) -> Trend {
 
 /// Whether it restarts more than twice as often as before.
 fn restarts_more(old: &Pod, new: &Pod) -> bool {
-    let count = |pod: &Pod| pod.restarts.as_ref().map_or(0, |it| it.value.count);
     let age = |pod: &Pod| pod.age_secs.as_ref().map_or(0, |it| it.value.unsigned_abs());
-    let (grown, passed) = (count(new).saturating_sub(count(old)), age(new).saturating_sub(age(old)));
-    grown > 0 && u128::from(grown) * u128::from(age(old).max(1)) > 2 * u128::from(count(old)) * u128::from(passed)
+    let (grown, passed) = (new.restart_count().saturating_sub(old.restart_count()), age(new).saturating_sub(age(old)));
+    grown > 0 && u128::from(grown) * u128::from(age(old).max(1)) > 2 * u128::from(old.restart_count()) * u128::from(passed)
 }
 
 fn node(old: &Node, new: &Node) -> Vec<Change> {

@@ -48,6 +48,9 @@ impl<'a> ServiceName<'a> {
         let is_shared = |first: &str| cluster.others_starting(&Kind::Service, namespace, &format!("{first}-")).nth(1).is_some();
         let split = service.name.split_once('-').filter(|(first, _)| stem(&service.name) != *first);
         let without_prefix = split.filter(|(first, _)| namespace == Some(first) || is_shared(first)).map(|(_, rest)| rest);
+        // Beside the Service `console`, `shop-console` is that of another workload.
+        let is_taken = |name: &str| cluster.others.contains_key(&ObjectRef { name: name.to_owned(), ..service.clone() });
+        let without_prefix = without_prefix.filter(|rest| !is_taken(rest));
         let without_purpose = service.name.rsplit_once('-').filter(|(_, last)| PURPOSE_WORDS.contains(last)).map(|(rest, _)| rest);
         Self { whole: &service.name, without_prefix, without_purpose }
     }
@@ -64,7 +67,9 @@ impl<'a> ServiceName<'a> {
         } else if own_words(workload) == own_words(self.whole) {
             Some(Difference::KindWords)
         } else if product_words(workload) == product_words(self.whole) {
-            Some(Difference::RoleWords)
+            // `minio` leads to what `minio-operator` runs, and not to the operator.
+            let is_managed = workload.ends_with("-operator") && own_words(self.whole) == product_words(self.whole);
+            (!is_managed).then_some(Difference::RoleWords)
         } else if self.without_prefix.is_some_and(|rest| own_words(workload) == own_words(rest)) {
             Some(Difference::SharedPrefix)
         } else if self.without_purpose == Some(workload) {

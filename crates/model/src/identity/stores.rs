@@ -10,9 +10,9 @@ use crate::recognise::{base_name, images_of};
 /// The names of products, as a word of an image or a workload has them.
 #[rustfmt::skip]
 const DATABASES: &[&str] = &[
-    "cache", "cassandra", "clickhouse", "cockroach", "cockroachdb", "couchdb", "database", "db", "elasticsearch", "etcd", "influxdb", "mariadb",
-    "memcached", "minio", "mongo", "mongodb", "mssql", "mysql", "neo4j", "opensearch", "pg", "postgis", "postgres", "postgresql", "redis",
-    "valkey", "zookeeper",
+    "cache", "cassandra", "clickhouse", "cockroach", "cockroachdb", "consul", "couchdb", "database", "db", "elasticsearch", "etcd", "influxdb",
+    "mariadb", "memcached", "minio", "mongo", "mongodb", "mssql", "mysql", "nacos", "neo4j", "opensearch", "pg", "postgis", "postgres",
+    "postgresql", "redis", "valkey", "zookeeper",
 ];
 const QUEUES: [&str; 8] = ["activemq", "kafka", "mosquitto", "nats", "pulsar", "queue", "rabbitmq", "redpanda"];
 /// These also describe the work of an application: `queue-master` reads a queue.
@@ -100,7 +100,7 @@ impl Cluster {
     /// Whether a pod runs a data store that its clients need. Its image decides, and without one the name of its workload.
     pub fn is_data_store(&self, pod: &Pod) -> bool {
         let workload = WorkloadId::of(&pod.id);
-        let is_task = pod.has_finished() || matches!(workload.kind(), Some(Kind::Job | Kind::CronJob));
+        let is_task = pod.has_finished() || workload.is_task();
         if is_task || pod.component.as_ref().is_some_and(|component| component.role.is_core()) {
             return false;
         }

@@ -60,6 +60,11 @@ impl<'a> WorkloadId<'a> {
         }
     }
 
+    /// Whether it is a Job or a `CronJob`, whose pods are meant to end.
+    pub fn is_task(self) -> bool {
+        matches!(self.kind, Some(Kind::Job | Kind::CronJob))
+    }
+
     /// What the attempts at one task share: the `CronJob`, or else the Job's name without a generated end.
     pub fn of_task(job: &'a ObjectRef) -> Self {
         match Self::of(job) {

@@ -24,6 +24,15 @@ pub fn on_lost_node(cluster: &Cluster, pod: &Pod) -> bool {
     node.and_then(crate::node::Node::is_ready) == Some(false)
 }
 
+/// Whether its spec, its address or its role shows that it uses the network of its node.
+pub fn uses_host_network(cluster: &Cluster, pod: &Pod) -> bool {
+    let spec = cluster.graph.spec(&pod.id).and_then(|spec| spec.pod_spec());
+    let node_ip = pod.node_name().and_then(|node| cluster.nodes.get(node)?.internal_ip.as_ref());
+    spec.is_some_and(|spec| spec.is_true("hostNetwork"))
+        || pod.ip.as_ref().zip(node_ip).is_some_and(|(own, of_node)| own.value == of_node.value)
+        || pod.component.as_ref().is_some_and(|component| component.role.uses_host_network())
+}
+
 /// STATUS; empty if unknown.
 pub fn pod_status(pod: &Pod) -> &str {
     pod.status.as_ref().map_or("", |it| it.value.as_str())

@@ -66,11 +66,10 @@ pub(crate) fn what_is_broken(input: &Input<'_>) -> Option<Case> {
     let broken: Vec<&Pod> = parts.iter().copied().filter(|pod| pod.is_ready() == Some(false)).collect();
     let [culprit] = broken.as_slice() else { return None };
     (!parts.iter().any(|pod| on_lost_node(cluster, pod))).then_some(())?;
-    let restarts = |pod: &Pod| pod.restarts.as_ref().map_or(0, |it| it.value.count);
     // Tempting wrong answers: pods with many restarts that are ready, one of each component.
     let mut tempting: Vec<&Pod> = Vec::new();
     let mut sound: Vec<&Pod> = parts.iter().copied().filter(|pod| pod.is_ready() == Some(true)).collect();
-    sound.order_by_key(|pod| (std::cmp::Reverse(restarts(pod)), &pod.id));
+    sound.order_by_key(|pod| (std::cmp::Reverse(pod.restart_count()), &pod.id));
     for pod in sound {
         let product = |pod: &Pod| pod.component.as_ref().map(|it| it.product.clone());
         if tempting.iter().all(|it| product(it) != product(pod)) {
@@ -80,7 +79,7 @@ pub(crate) fn what_is_broken(input: &Input<'_>) -> Option<Case> {
     tempting.truncate(3);
     let case = Case::new().with("broken", &culprit.id.name).with("status", pod_status(culprit));
     let case =
-        tempting.iter().fold(case, |case, pod| case.or(vec![plain("sound", &pod.id.name), plain("count", thousands(restarts(pod)))]));
+        tempting.iter().fold(case, |case, pod| case.or(vec![plain("sound", &pod.id.name), plain("count", thousands(pod.restart_count()))]));
     Some(shown(shown(case, &broken), tempting.get(..1).unwrap_or_default()))
 }
 

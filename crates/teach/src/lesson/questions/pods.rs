@@ -33,10 +33,6 @@ pub(crate) fn about(pod: &Pod) -> Case {
     }
 }
 
-fn restarts(pod: &Pod) -> u64 {
-    pod.restarts.as_ref().map_or(0, |it| it.value.count)
-}
-
 /// What does READY count?
 pub(crate) fn ready_column(input: &Input<'_>) -> Option<Case> {
     let pod = one(input, |pod| pod_status(pod) == "Running" && pod.ready.as_ref().is_some_and(|it| it.value.total > 1))?;
@@ -58,13 +54,13 @@ pub(crate) fn not_ready(input: &Input<'_>) -> Option<Case> {
 /// Which pod has restarted most?
 pub(crate) fn most_restarts(input: &Input<'_>) -> Option<Case> {
     let mut pods: Vec<&Pod> = input.cluster.pods.values().filter(|pod| pod.restarts.is_some()).collect();
-    pods.order_by_key(|pod| std::cmp::Reverse(restarts(pod)));
+    pods.order_by_key(|pod| std::cmp::Reverse(pod.restart_count()));
     let (most, rest) = pods.split_first()?;
-    (restarts(most) > restarts(rest.first()?)).then_some(())?;
+    (most.restart_count() > rest.first()?.restart_count()).then_some(())?;
     let cell = most.restarts.as_ref()?;
     let case = Case::new().with("pod", &most.id.name).with("count", thousands(cell.value.count));
     let case = case.show(cell.span, Phrase::untranslated(format!("RESTARTS {}", cell.value.count)));
-    let other = |case: Case, pod: &&Pod| case.or(vec![plain("other", &pod.id.name), plain("its", thousands(restarts(pod)))]);
+    let other = |case: Case, pod: &&Pod| case.or(vec![plain("other", &pod.id.name), plain("its", thousands(pod.restart_count()))]);
     Some(rest.iter().take(MAX_WRONG_CHOICES).fold(case, other))
 }
 
@@ -72,9 +68,9 @@ pub(crate) fn most_restarts(input: &Input<'_>) -> Option<Case> {
 pub(crate) fn many_restarts(input: &Input<'_>) -> Option<Case> {
     let pod = one(input, |pod| {
         let long_ago = pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_none_or(|ago| ago > 3_600));
-        pod_status(pod) == "Running" && pod.is_ready() == Some(true) && restarts(pod) >= 20 && long_ago
+        pod_status(pod) == "Running" && pod.is_ready() == Some(true) && pod.restart_count() >= 20 && long_ago
     })?;
-    Some(about(pod).with("count", thousands(restarts(pod))))
+    Some(about(pod).with("count", thousands(pod.restart_count())))
 }
 
 /// What is going on in a crash loop?
@@ -133,10 +129,10 @@ pub(crate) fn previous_log(input: &Input<'_>) -> Option<Case> {
     // In a crash loop, the log without `--previous` is that of the last attempt too.
     let pod = one(input, |pod| {
         let single = pod.ready.as_ref().is_some_and(|it| it.value.total == 1);
-        single && pod_status(pod) == "Running" && pod.is_ready() == Some(true) && restarts(pod) > 0
+        single && pod_status(pod) == "Running" && pod.is_ready() == Some(true) && pod.restart_count() > 0
     })?;
     let cell = pod.restarts.as_ref()?;
-    Some(about(pod).with("count", restarts(pod)).show(cell.span, Phrase::untranslated(format!("RESTARTS {}", cell.value.count))))
+    Some(about(pod).with("count", pod.restart_count()).show(cell.span, Phrase::untranslated(format!("RESTARTS {}", cell.value.count))))
 }
 
 /// Which command shows why a pod does not start?
@@ -145,7 +141,7 @@ pub(crate) fn why_not_started(input: &Input<'_>) -> Option<Case> {
         pod.state().is_waiting()
             && !pod_status(pod).starts_with("Init:")
             && pod.ready.as_ref().is_some_and(|it| it.value.ready == 0 && it.value.total == 1)
-            && restarts(pod) == 0
+            && pod.restart_count() == 0
     };
     one(input, waits).map(about)
 }
@@ -156,7 +152,7 @@ pub(crate) fn completed(input: &Input<'_>) -> Option<Case> {
         let number = |part: &str| part.len() == 8 && part.bytes().all(|it| it.is_ascii_digit());
         pod.owner.as_ref().map_or_else(|| pod.id.name.split('-').any(number), |it| it.value.kind == Kind::Job)
     }
-    one(input, |pod| pod.is_completed() && restarts(pod) == 0 && of_job(pod)).map(about)
+    one(input, |pod| pod.is_completed() && pod.restart_count() == 0 && of_job(pod)).map(about)
 }
 
 /// Which pod is the youngest?

@@ -88,7 +88,7 @@ pub(crate) fn list_of_pods() -> finding::Step {
 /// The pods that most need attention: not ready first, then by restarts.
 fn by_need(cluster: &Cluster) -> Vec<&Pod> {
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.is_done()).collect();
-    pods.order_by_key(|pod| (pod.is_ready(), std::cmp::Reverse(pod.restarts.as_ref().map_or(0, |it| it.value.count))));
+    pods.order_by_key(|pod| (pod.is_ready(), std::cmp::Reverse(pod.restart_count())));
     pods.truncate(MAX_LINES);
     pods
 }
