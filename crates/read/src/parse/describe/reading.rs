@@ -18,6 +18,7 @@ use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::lost_indentation;
 use crate::parse::log::section::heading;
+use crate::parse::objects::yaml_manifest::is_omission;
 use crate::parse::outline::{Field, find, of_mount, outline};
 use crate::parse::record::{Described, Record};
 use crate::parse::table::header::{header, words_apart};
@@ -85,6 +86,14 @@ impl Data {
 /// Whether a line is an unindented heading without a colon, with a table below it.
 fn is_section(text: &str) -> bool {
     matches!(text.trim_end(), "Resource Quotas" | "Resource Limits" | "No resource quota." | "No LimitRange resource.")
+}
+
+/// The number of lines before the heading of the events, if they only mark that the middle of a description was left out.
+fn omission_before_events(look: Lookahead<'_>) -> Option<usize> {
+    let mut filled = (0..look.len()).filter(|at| !look.text(*at).trim().is_empty());
+    let (mark, heading) = (look.text(filled.next()?).trim(), filled.next()?);
+    let is_mark = || split_key(mark).is_none() && (is_omission(mark) || mark.ends_with("..."));
+    (look.text(heading).trim() == "Events:" && is_mark()).then_some(heading)
 }
 
 impl DescribeReading {
@@ -241,6 +250,9 @@ impl Reading for DescribeReading {
             self.lines.push(if data == Data::Values { "Data ====" } else { "Data" }.to_owned());
             self.spans.push(look.span(0));
             return 1;
+        }
+        if let Some(count) = omission_before_events(look).filter(|_| !self.lines.is_empty() && !self.has_events) {
+            return count;
         }
         if text.trim().is_empty() {
             // A blank line can be between objects or inside a value; the next line decides.
