@@ -91,6 +91,30 @@ fn a_table_says_what_is_down() {
 }
 
 #[test]
+fn a_known_component_names_its_loss_unless_another_pod_does_its_work() {
+    let (down, up, pending) = ("0/1 CrashLoopBackOff 12 40m", "1/1 Running 0 40m", "0/1 Pending 0 70s");
+    let controller = "ingress-nginx-controller-5d8f7c6b94";
+    for (namespace, rows, loss) in [
+        ("shop", format!("postgres-0 {down}\ntally {up}"), Some("Applications cannot read or write this data")),
+        ("shop", format!("postgres-0 {down}\nreplica-postgres-0 {up}"), None),
+        (
+            "crossplane-system",
+            format!("crossplane-5d8f7c6b94-x2x4z {down}\ncrossplane-rbac-manager-7d4b9c6f5d-b7n9q {up}"),
+            Some("Changes to composite resources"),
+        ),
+        ("crossplane-system", format!("tally-5d8f7c6b94-x2x4z {down}\ncrossplane-7d4b9c6f5d-b7n9q {up}"), None),
+        (
+            "ingress-nginx",
+            format!("{controller}-x2x4z 0/1 Evicted 0 80s\n{controller}-b7n9q {pending}"),
+            Some("The applications behind it"),
+        ),
+    ] {
+        let [hit, ..] = impact(&format!("$ kubectl get pods -n {namespace}\nNAME READY STATUS RESTARTS AGE\n{rows}\n"));
+        assert!(hit[0].starts_with(loss.unwrap_or(&format!("{namespace}/"))), "{rows}: {hit:?}");
+    }
+}
+
+#[test]
 fn the_members_of_a_stateful_set_count_together() {
     let (down, up) = ("0/1 CrashLoopBackOff 12 40m", "1/1 Running 0 40m");
     for (name, states, expected) in [

@@ -4,8 +4,8 @@ use std::io::Read;
 use std::path::Path;
 
 use porthole_base::i18n::Phrase;
-use porthole_diagnose::views::ages;
 use porthole_diagnose::views::moments::of_open;
+use porthole_diagnose::views::{ages, alike};
 use porthole_layout::diagram::when::times;
 use porthole_session::Session;
 use porthole_session::report::Report;
@@ -17,7 +17,7 @@ fn key_moments(report: &Report) -> Vec<[Phrase; 2]> {
     let diagnosis = &report.diagnosis;
     let open = diagnosis.incidents.first().map(|incident| {
         let dated = of_open(&report.cluster, diagnosis, incident);
-        if dated.is_empty() { ages::moments(&report.cluster, diagnosis, incident) } else { dated }
+        if dated.is_empty() { ages::moments(&report.cluster, diagnosis, incident, &alike::other_roots(diagnosis, 0)) } else { dated }
     });
     let moments = open.or_else(|| Some(diagnosis.leading_past_incident()?.1.recovery.moments.clone())).unwrap_or_default();
     times(&moments).into_iter().zip(moments).map(|(time, moment)| [time, moment.label]).collect()

@@ -195,6 +195,7 @@ fn add_exit_reason(candidates: &mut [Candidate], error: &str) {
 fn title_of_group(title: &Wording, group: &NodeGroup) -> Wording {
     let n = group.members.len();
     let nodes = match &group.shared {
+        Shared::AllNodes if n == 2 => say!(both_nodes),
         Shared::AllNodes => say!(all_nodes, n),
         Shared::Zone(zone) => say!(nodes_zone, n, zone),
         Shared::Pool(pool) => say!(nodes_pool, n, pool),

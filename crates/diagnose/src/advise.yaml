@@ -2,6 +2,7 @@ short_why:
   pod_inferred: [1]
 en:
   all_nodes: All {n} nodes
+  both_nodes: Both nodes
   nodes_zone: '{n} nodes in zone {zone}'
   nodes_pool: '{n} nodes in pool {pool}'
   nodes: '{n} nodes'
@@ -19,6 +20,7 @@ zh:
   why_line_cut: 分页程序在终端边缘截断了这一行，原因在被截掉的部分。
   fix_line_cut: 加上 `--no-pager` 重新输出日志，并粘贴完整的一行。
   all_nodes: 全部 {n} 个节点
+  both_nodes: 两个节点
   nodes_zone: 可用区 {zone} 的 {n} 个节点
   nodes_pool: 节点池 {pool} 的 {n} 个节点
   nodes: '{n} 个节点'

@@ -4,12 +4,13 @@ mod paste;
 mod usage;
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_model::component::Role;
 use porthole_model::graph::Relation;
 use porthole_model::health::Health;
 use porthole_model::node::Node;
+use porthole_model::query::pods::pod_reason;
 use porthole_model::query::replicas::Replicas;
 use porthole_model::topology::Presence;
 
@@ -18,6 +19,7 @@ use crate::join::Cascade;
 use crate::prelude::*;
 use crate::rank::usage::Usage;
 use crate::read::standing::requests::{Outage, outage_of};
+use crate::views::alike::MIN_WORKLOADS;
 
 /// Losing one node of this many costs little, if every workload still has a ready pod.
 const MANY_NODES: usize = 10;
@@ -59,6 +61,8 @@ pub(crate) struct Rank {
     pub depth: Depth,
     /// Of two bare states, the one with a message says more.
     pub quotes_error: bool,
+    /// How many incidents have a pod in the same state, if they are several. One of a wave matters more than a single fault beside it.
+    pub alike: usize,
     pub pods_down: usize,
     pub confidence: Confidence,
 }
@@ -120,6 +124,7 @@ pub(super) fn rank(
         Some((cascade, Rank { is_live, ..rank }))
     });
     let mut ranked: Vec<(Cascade, Rank)> = ranked.collect();
+    count_alike(cluster, candidates, &mut ranked);
     ranked.order_by_key(|(_, rank)| Reverse(*rank));
     let roots: Vec<&Candidate> = ranked.iter().filter_map(|(cascade, _)| candidates.get(cascade.root)).collect();
     let first = paste::log_of_crashes(cluster, &roots);
@@ -131,6 +136,23 @@ pub(super) fn rank(
         ranked.order_by_key(|(_, rank)| Reverse(*rank));
     }
     ranked
+}
+
+fn count_alike(cluster: &Cluster, candidates: &[Candidate], ranked: &mut [(Cascade, Rank)]) {
+    let mut by_state: BTreeMap<(&str, &str), Vec<&mut Rank>> = BTreeMap::new();
+    for (cascade, rank) in ranked {
+        let Some(root) = candidates.get(cascade.root).filter(|root| root.is_alarm()) else { continue };
+        if let Some(pod) = cluster.pods.get(&root.subject) {
+            let state = if pod.is_in_crash_loop() { "CrashLoopBackOff" } else { pod_reason(pod) };
+            by_state.entry((root.id, state)).or_default().push(rank);
+        }
+    }
+    for ranks in by_state.into_values().filter(|ranks| ranks.len() >= MIN_WORKLOADS) {
+        let count = ranks.len();
+        for rank in ranks {
+            rank.alike = count;
+        }
+    }
 }
 
 fn rank_of(
@@ -193,6 +215,7 @@ fn rank_of(
         is_specific: !root.is_vague() && root.confidence > Confidence::Possible,
         depth: if root.is_bare_wait(cluster) { root.depth.min(Depth::State) } else { root.depth },
         quotes_error: root.depth == Depth::State && !root.messages.is_empty(),
+        alike: 0,
         pods_down: down.len(),
         confidence: root.confidence,
     })

@@ -20,8 +20,10 @@ pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Wording, Span)
     let mut pods = cluster.pods_with_ip(host);
     // Pods on the network of their node share its address.
     if let Some(pod) = pods.next().filter(|_| pods.next().is_none()) {
-        let node = pod.node.as_ref().map_or("?", |it| it.value.as_str());
-        let sentence = say!(why_pod_node, host, pod = pod.id.name, node);
+        let sentence = match pod.node_name() {
+            Some(node) => say!(why_pod_node, host, pod = pod.id.name, node),
+            None => say!(why_pod, host, pod = pod.id.name),
+        };
         return Some((sentence, queries::pod_line(pod)));
     }
     let service = cluster.others.get(cluster.graph.owner_of_ip(host).filter(|id| id.kind == Kind::Service)?)?;

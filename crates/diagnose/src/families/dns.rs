@@ -4,6 +4,7 @@ use porthole_catalogue::probe::{Answer, Probe, answer};
 use porthole_model::component::Role;
 use porthole_model::event::Event;
 use porthole_model::log_fact::LogFact;
+use porthole_model::query::pods::uses_host_network;
 use porthole_model::query::workload::workload_of;
 use porthole_model::scope::Listing;
 
@@ -90,5 +91,7 @@ pub(crate) fn misses_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate
 
 /// The finding is about a program that runs but is not ready while DNS is down.
 pub(crate) fn may_miss_it(input: &Input<'_>, cause: &Candidate, effect: &Candidate) -> Option<Wording> {
-    misses_it(input, cause, effect).or_else(|| (!all_down(input).is_empty()).then(|| say!(applications_cannot_reach)))
+    // A pod on the host network uses the name servers of its node.
+    let uses_dns = input.pods.get(&effect.subject).is_none_or(|pod| !uses_host_network(input, pod));
+    misses_it(input, cause, effect).or_else(|| (uses_dns && !all_down(input).is_empty()).then(|| say!(applications_cannot_reach)))
 }

@@ -32,7 +32,7 @@ pub(crate) fn addresses(cluster: &Cluster) -> Values<'_> {
     let mut all: Values<'_> = cluster.nodes.iter().filter_map(|(name, node)| Some((name.as_str(), node.internal_ip.as_ref()?))).collect();
     let host = |pod: &&Pod| {
         let role = pod.component.as_ref().map(|it| it.role);
-        role.is_some_and(|it| it.is_core() || matches!(it, Role::KubeProxy | Role::Cni)) && pod.is_well() == Some(true)
+        role.is_some_and(Role::uses_host_network) && pod.is_well() == Some(true)
     };
     for name in cluster.on_node.keys().filter(|name| cluster.nodes.get(*name).is_none_or(|node| node.internal_ip.is_none())) {
         all.extend(cluster.pods_on(name).find(host).and_then(|pod| Some((name.as_str(), pod.ip.as_ref()?))));

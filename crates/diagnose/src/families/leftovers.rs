@@ -11,7 +11,7 @@ const LEFTOVER_SECS: i64 = 7 * DAY_SECS;
 
 /// Whether a pod has been failing for over a week. An old pod that has run may have failed a minute ago.
 pub(crate) fn has_failed_for_long(pod: &Pod) -> bool {
-    let restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count);
+    let restarts = pod.restart_count();
     let has_never_run = restarts == 0 && pod.state().is_waiting();
     let has_looped =
         pod_reason(pod) == "CrashLoopBackOff" && i64::try_from(restarts).is_ok_and(|count| count > LEFTOVER_SECS / BACK_OFF_CAP_SECS);

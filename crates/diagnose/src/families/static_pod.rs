@@ -72,7 +72,7 @@ fn product(pod: &Pod) -> &str {
 fn finding(input: &Input<'_>, pod: &Pod, severity: Severity, node: &str, impact: &Wording) -> Candidate {
     let name = product(pod);
     let state = pod_status(pod);
-    let count = pod.restarts.as_ref().map_or(0, |it| it.value.count);
+    let count = pod.restart_count();
     let mut evidence = Proof::new(pod_line(pod), say!(note_not_ready, state));
     for event in input.events_of(pod).filter(|it| it.kind == "Warning") {
         evidence = evidence.and(event.span, say!(note_event_pod));

@@ -91,7 +91,7 @@ fn began_at_another_time(cluster: &Cluster, outage: &Outage<'_>, cause: &Fault<'
     let (Some(pod), Some(now)) = (cause.pods(cluster).next(), &cluster.now) else { return false };
     let ago = |secs: i64| Stamp(now.value.0.saturating_sub(secs));
     let created = pod.created.as_ref().map(|created| created.value).or(pod.age_secs.as_ref().map(|age| ago(age.value)));
-    let slow_restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count.saturating_sub(QUICK_RESTARTS));
+    let slow_restarts = pod.restart_count().saturating_sub(QUICK_RESTARTS);
     let down_since = match pod.conditions.get("Ready").filter(|ready| ready.value.status != "True").and_then(|ready| ready.value.since) {
         Some(time) => Some(time),
         None if pod.state().is_waiting() && !pod.has_restarted() => created,

@@ -285,7 +285,7 @@ fn keeps_restarting(cluster: &Cluster, id: &ObjectRef) -> bool {
     // An init container that has not failed runs again only in a new sandbox, as after a reboot. Those restarts are no crashes.
     let inits = pod.containers.iter().filter(|container| container.init && !container.sidecar && container.last_reason.is_none());
     let sandboxes = inits.filter_map(|init| init.restarts.as_ref()).map(|count| count.value).min().unwrap_or_default();
-    let restarts = pod.restarts.as_ref().map_or(0, |it| it.value.count).saturating_sub(sandboxes);
+    let restarts = pod.restart_count().saturating_sub(sandboxes);
     // Without the time of the last restart, more than one an hour shows that it is recent.
     let hours = pod.age_secs.as_ref().map_or(0, |age| u64::try_from(age.value / OLD_SECS).unwrap_or_default());
     restarts >= MIN_REPEATS

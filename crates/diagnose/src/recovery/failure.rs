@@ -212,7 +212,7 @@ pub(super) fn needed_run_secs(pod: &Pod) -> i64 {
         return secs_to_outlive(secs);
     }
     // A table gives only an upper bound. The kubelet forgets its back-off after twice the longest pause, so a loop has shorter runs.
-    let restarts = pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count).min(10_000);
+    let restarts = pod.restart_count().min(10_000);
     let paused: i64 = (1..=restarts + 1).map(back_off_secs).sum();
     let average = pod.age_secs.as_ref().map_or(0, |age| (age.value - paused) / (restarts.cast_signed() + 1));
     secs_to_outlive(average).min(if pod.state() == PodState::CrashLooping { 2 * BACK_OFF_CAP_SECS } else { HOUR_SECS })

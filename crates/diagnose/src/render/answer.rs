@@ -155,7 +155,7 @@ pub(super) fn trouble(input: &Input<'_>, root: &Candidate) -> Option<Trouble> {
         [Phase::Mount] => say!(not_mounted),
         [Phase::Pull] => say!(not_pulled),
         [Phase::Sandbox | Phase::Configure] => say!(not_started),
-        [Phase::Run] if pod_reason(pod) == "CrashLoopBackOff" => say!(crashing),
+        [Phase::Run] if pod.is_in_crash_loop() => say!(crashing),
         [Phase::Run] if pod_reason(pod) == "Running" && root.depth == Depth::State && root.call.is_none() && has_restarted => {
             say!(restarting)
         }

@@ -7,7 +7,7 @@ use porthole_base::span::Span;
 use porthole_base::strings::contains_word;
 use porthole_base::strings::truncate;
 use porthole_catalogue::schema::{self, Speaker};
-use porthole_model::identity::{Basis, WorkloadId};
+use porthole_model::identity::{Basis, WorkloadId, runs_pods};
 use porthole_model::query::pods::pod_reason;
 
 use crate::families::container_start::start_error;
@@ -79,12 +79,22 @@ fn peers(input: &Input<'_>, root: &Candidate) -> Vec<ObjectRef> {
     if let Some(own) = phase(&root.subject) {
         return root.also.iter().filter(|id| id.kind == root.subject.kind && phase(id) == Some(own)).take(MAX_PEERS).cloned().collect();
     }
-    let Some(subject) = input.pods.get(&root.subject).filter(|_| root.call.is_none()) else { return Vec::new() };
+    if root.subject.kind != Kind::Pod && runs_pods(&root.subject.kind) {
+        let quoted: BTreeSet<&ObjectRef> = root.quotes(input).filter_map(|message| message.statement.object.as_ref()).collect();
+        let is_bare_state = root.depth <= Depth::State && quoted.is_empty();
+        let is_peer = |id: &&ObjectRef| id.kind != Kind::Pod && runs_pods(&id.kind) && (is_bare_state || quoted.contains(id));
+        let mut workloads = BTreeSet::from([WorkloadId::of(&root.subject)]);
+        return root.also.iter().filter(is_peer).filter(|id| workloads.insert(WorkloadId::of(id))).take(MAX_PEERS).cloned().collect();
+    }
+    // A state of the whole cluster is that of its first pod.
+    let is_of_all = root.subject.kind == Kind::Cluster && root.depth == Depth::State;
+    let first = root.also.first().filter(|_| is_of_all).unwrap_or(&root.subject);
+    let Some(subject) = input.pods.get(first).filter(|_| root.call.is_none()) else { return Vec::new() };
     if root.depth == Depth::Cause && subject.state().has_run() {
         return Vec::new();
     }
     let mut workloads = BTreeSet::from([WorkloadId::of(&subject.id)]);
-    let mut peers = Vec::new();
+    let mut peers = if is_of_all { vec![subject.id.clone()] } else { Vec::new() };
     for pod in root.also.iter().filter_map(|id| input.pods.get(id)) {
         if pod_reason(pod) == pod_reason(subject) && pod.is_well() == subject.is_well() && workloads.insert(WorkloadId::of(&pod.id)) {
             peers.push(pod.id.clone());

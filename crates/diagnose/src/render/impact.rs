@@ -18,10 +18,11 @@ use porthole_model::query::replicas::{Replicas, Serving};
 use porthole_model::query::workload::may_replace;
 
 use self::losses::{
-    closed_entry, lost_majority, only_pod, stateful_set, without_add_on, without_agents, without_dns, without_ended_agents,
+    closed_entry, lost_majority, only_pod, stateful_set, without_agents, without_component, without_dns, without_ended_agents,
 };
 use crate::families::hanging::of_stateful_set;
 use crate::rank::{is_not_ready, pods_down};
+use crate::read::standing::evictions::was_evicted;
 use crate::render::dependents;
 use crate::render::story::RenderedStory;
 use crate::result::finding::{Finding, Severity};
@@ -100,7 +101,11 @@ fn statements(
 ) -> Vec<Statement> {
     let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
     let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
-    let down = pods_down(cluster, members.iter().filter(|it| it.severity >= Severity::Warning).flat_map(|it| it.objects()));
+    let objects = || members.iter().filter(|it| it.severity >= Severity::Warning).flat_map(|it| it.objects());
+    let mut down = pods_down(cluster, objects());
+    if down.is_empty() {
+        down = unready_replacements(cluster, replicas, &objects().collect());
+    }
     let mut services: Vec<&Serving<'_>> = replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).collect();
     let id_of = |service: &&Serving<'_>| {
         let name = service.name.rsplit('/').next()?;
@@ -124,27 +129,22 @@ fn statements(
     let mut workloads = stateful_set(replicas, cluster, &down).map_or_else(|| replicas.workloads_of(&down), |set| vec![set]);
     workloads.order_by_key(tier_of);
     // DNS may be one of many workloads in a finding, and every application needs it.
-    if !has_hit && members.len() == 1 && workloads.len() > 1 {
+    if !has_hit && workloads.len() > 1 && is_all_in_root(members) {
         all.extend(without_dns(cluster, &down).map(|phrase| hit(Topic::Other, phrase)));
     }
-    // The finding itself names a single pod.
-    let mut count = (down.len() > 1).then(|| hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
-    // The state of a single workload says more than a count of its pods.
-    all.extend(count.take_if(|_| workloads.len() != 1));
+    // The finding itself names a single pod, and the state of a single workload says more than a count of its pods.
+    if down.len() > 1 && workloads.len() != 1 {
+        all.push(hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
+    }
     let is_unsaid = !has_hit && all.is_empty() && workloads.len() == 1;
-    let loss = workloads.iter().find_map(|workload| without_add_on(cluster, replicas, workload, &down, is_unsaid));
+    let count_down = |agent: &Serving<'_>| agent.pods.iter().filter(|pod| down.contains(&&pod.id)).count();
+    let of_agents = workloads.first().filter(|_| is_unsaid).and_then(|agent| without_agents(agent, count_down(agent)));
+    let loss = of_agents.or_else(|| workloads.iter().find_map(|workload| without_component(cluster, workload, &down, is_unsaid)));
     let mut loss = loss.map(|phrase| hit(Topic::Other, phrase));
     all.extend(loss.take_if(|_| is_unsaid));
-    all.extend(
-        workloads
-            .first()
-            .filter(|_| is_unsaid)
-            .and_then(|agent| without_agents(agent, agent.pods.iter().filter(|pod| down.contains(&&pod.id)).count()))
-            .map(|phrase| hit(Topic::Other, phrase)),
-    );
     all.extend(workloads.iter().find_map(|workload| lost_majority(cluster, workload, &down)).map(|phrase| hit(Topic::Other, phrase)));
     let of_add_on = all.len();
-    all.extend(of_workloads(&workloads, &down).into_iter().chain(loss).chain(count));
+    all.extend(of_workloads(&workloads, &down).into_iter().chain(loss));
     services.order_by_key(|it| tier_of(it));
     for service in services.into_iter().take(MAX_NAMED) {
         let name = &service.name;
@@ -158,6 +158,25 @@ fn statements(
     all.splice(..0, closed.map(|phrase| hit(Topic::Other, phrase)));
     all.extend(other_pods(cluster, replicas, &down));
     all
+}
+
+/// Whether no effect is about an object that the root does not have. The effects of a node are always worth naming.
+fn is_all_in_root(members: &[&Finding]) -> bool {
+    let Some((root, effects)) = members.split_first() else { return false };
+    let own: BTreeSet<&ObjectRef> = root.objects().collect();
+    effects.iter().all(|effect| root.subject.kind != Kind::Node && own.contains(&effect.subject))
+}
+
+/// The pods that should replace evicted ones, where that has left a workload without a ready pod.
+fn unready_replacements<'a>(cluster: &Cluster, replicas: &Replicas<'a>, objects: &BTreeSet<&ObjectRef>) -> BTreeSet<&'a ObjectRef> {
+    let evicted = objects.iter().copied().filter(|id| cluster.pods.get(id).is_some_and(was_evicted)).collect();
+    let mut unready = BTreeSet::new();
+    for workload in replicas.workloads_of(&evicted) {
+        if workload.pods.iter().all(|pod| cluster.is_serving(pod) == Some(false)) {
+            unready.extend(workload.pods.iter().map(|pod| &pod.id));
+        }
+    }
+    unready
 }
 
 /// Pods that were never created are in no list, so only their controller shows the loss.
@@ -206,7 +225,7 @@ fn summary(cluster: &Cluster, workloads: usize, down: &BTreeSet<&ObjectRef>) -> 
             pods = pods,
             known = known
         ),
-        ([(namespace, _)], 0 | 1) => phrase!(
+        ([(namespace, _)], 0) => phrase!(
             "{pods} pods in namespace {namespace} are unavailable.",
             "命名空间 {namespace} 中有 {pods} 个 Pod 不可用。",
             pods = pods,

@@ -1,4 +1,4 @@
-//! Nodes lack a pod network, and the list of all pods shows no network plugin: one cause for all of them.
+//! Nodes lack a pod network, and the pod list shows no network plugin: one cause for all of them.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use porthole_model::query::pods::list_names;
 use porthole_model::query::workload::workload_name;
 
 use crate::families::dns::servers;
-use crate::families::pod_network::{dns_waits, is_absent};
+use crate::families::pod_network::{dns_never_started, is_absent, is_absent_from_kube_system};
 use crate::prelude::*;
 use crate::texts::rules_cni_none_detected as texts;
 
@@ -33,7 +33,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     // A kubelet is Ready only with a pod network. Some plugins run without pods.
-    let is_new = is_absent(input) && input.nodes.values().all(|node| node.is_ready() != Some(true));
+    let is_new = is_absent_from_kube_system(input) && input.nodes.values().all(|node| node.is_ready() != Some(true));
     is_new.then(|| finding(input)).flatten().or_else(|| removed(input)).into_iter().collect()
 }
 
@@ -73,7 +73,7 @@ const NETWORK: Because = |_, _, _| Some(say!(pods_get_no));
 
 fn finding(cluster: &Input<'_>) -> Option<Candidate> {
     // A table does not say why a node is NotReady. If DNS has never started either, the cluster has had no network yet.
-    let has_never_worked = dns_waits(cluster, &servers(cluster));
+    let has_never_worked = dns_never_started(cluster, &servers(cluster)) && has_no_old_pod(cluster);
     let mut nodes = cluster.nodes.values().filter_map(|node| match node_trouble(cluster, node) {
         Some((Trouble::Network, span)) => Some((node, span, say!(note_kubelet_reports))),
         Some((Trouble::Unknown, span)) if has_never_worked => Some((node, span, say!(note_not_ready))),
@@ -86,14 +86,25 @@ fn finding(cluster: &Input<'_>) -> Option<Candidate> {
     for (_, span) in all.iter().skip(1).take(3) {
         evidence = evidence.and(*span, Wording::Empty);
     }
+    let which = list_names(all.iter().map(|(node, _)| node.id.name.as_str()));
+    let draft = if is_absent(cluster) {
+        Candidate::critical(say!(title, which)).why(say!(why)).fix(say!(fix)).run(cluster_range())
+    } else if has_never_worked {
+        let all_pods = command!("kubectl get pods -A -o wide").suggest(say!(shows_plugin));
+        Candidate::critical(say!(title_unseen, which)).why(say!(why_unseen)).fix(say!(fix_unseen)).run(all_pods)
+    } else {
+        return None;
+    };
     Some(
-        Candidate::critical(say!(title, which = list_names(all.iter().map(|(node, _)| node.id.name.as_str()))))
+        draft
             .likely()
             .about(&if all.len() == 1 { first.0.id.clone() } else { ObjectRef::cluster() })
             .also(all.iter().map(|(node, _)| node.id.clone()).collect())
-            .why(say!(why))
-            .fix(say!(fix))
-            .run(cluster_range())
             .proof(evidence),
     )
+}
+
+/// A pod that is being deleted from a node shows that the cluster has worked, and that the nodes were lost later.
+fn has_no_old_pod(cluster: &Cluster) -> bool {
+    cluster.noteworthy_pods().all(|pod| !matches!(pod.state(), PodState::Terminating | PodState::Lost))
 }

@@ -11,7 +11,7 @@ use porthole_model::identity::WorkloadId;
 use porthole_model::object_ref::CONTAINER_NAME;
 use porthole_model::pod::{Container, MIN_RESTARTS};
 use porthole_model::query::pods::{pod_reason, pod_status};
-use porthole_model::query::workload::{Group, groups_by};
+use porthole_model::query::workload::{Group, groups_by, replica_set};
 
 use crate::families::container_start::{explain_start_error, start_error};
 use crate::families::jobs::is_job_finished;
@@ -54,7 +54,7 @@ fn never_restarts(pod: &Pod) -> bool {
 
 fn crashing(pod: &Pod) -> bool {
     let static_pod = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    let restarts = pod.restarts.as_ref().map_or(0, |it| it.value.count);
+    let restarts = pod.restart_count();
     !static_pod
         && !never_restarts(pod)
         && match pod_reason(pod) {
@@ -100,12 +100,14 @@ fn alike(pod: &Pod) -> &str {
 
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let long_ago = |pod: &Pod| pod_status(pod) == "Running" && (ended_ago(input, pod).is_some_and(is_old) || has_outlived(input, pod));
-    let mut successes = BTreeMap::new();
-    let mut has_other_success = |pod| {
+    // The kubelet restarts the containers of a Deployment. Beside evicted replicas, one that stays in Error was evicted too.
+    let excuses = |other: &Pod| other.is_well() == Some(true) || pod_status(other) == "Evicted" && replica_set(other).is_some();
+    let mut excused = BTreeMap::new();
+    let mut is_excused = |pod| {
         let workload = WorkloadId::of_replica(pod);
-        *successes.entry(workload).or_insert_with(|| workload.replicas(input).any(|other| other.is_well() == Some(true)))
+        *excused.entry(workload).or_insert_with(|| workload.replicas(input).any(excuses))
     };
-    let pods = input.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(input, pod) && !has_other_success(pod));
+    let pods = input.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(input, pod) && !is_excused(pod));
     let groups = groups_by(pods.filter(|pod| !input.is_replaced(pod)).collect(), alike);
     let logs = Logs::new(input);
     groups.iter().map(|group| finding(input, group, &logs)).collect()

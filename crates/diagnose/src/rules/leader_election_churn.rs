@@ -44,7 +44,7 @@ fn check(input: &Input<'_>) -> Vec<Candidate> {
     for pod in &operators {
         evidence = evidence.and(pod_line(pod), say!(note_also_uses));
     }
-    let (most, least) = (count(first), count(last));
+    let (most, least) = (first.restart_count(), last.restart_count());
     let days = first.age_secs.as_ref().map_or(0, |it| it.value / DAY_SECS);
     if let Some(pause) = latest_restart(&churning).filter(|secs| *secs > MAX_PAUSE_SECS && lost.is_empty()) {
         let note = Candidate::info(say!(title_over, most, days = pause / DAY_SECS)).likely();
@@ -97,10 +97,6 @@ fn from_logs_only(cluster: &Cluster, lost: &[&LogFact]) -> Vec<Candidate> {
 /// Source: kube-controller-manager and kube-scheduler, `--leader-elect-renew-deadline` 10 s.
 fn why_lease_lost() -> Wording {
     say!(why_leader_cannot)
-}
-
-fn count(pod: &Pod) -> u64 {
-    pod.restarts.as_ref().map_or(0, |it| it.value.count)
 }
 
 fn why(cluster: &Cluster, churning: &[&Pod], calmer: &[&Pod]) -> Wording {

@@ -63,6 +63,7 @@ static MEANINGS: &[Meaning] = &[
         title: &texts::title_cannot_start_kubelet(),
         why: &texts::why_internal_kubelet(),
     },
+    Meaning { words: &["Pending"], last: false, title: &texts::title_not_started(), why: &texts::why_kubelet_silent() },
     Meaning { words: &["SchedulingGated"], last: false, title: &texts::title_held_back(), why: &texts::why_scheduler_ignores() },
     Meaning { words: &["Preempting"], last: true, title: &texts::title_killed_make(), why: &texts::why_node_did() },
     Meaning {
@@ -114,6 +115,12 @@ fn is_stopped_agent(pod: &Pod) -> bool {
     component.placement == Placement::PerNode && has_own_name && pod.is_completed()
 }
 
+/// A kubelet changes STATUS as soon as it sees a pod, so a row that has a node but is still Pending was never seen.
+fn is_unseen_by_kubelet(pod: &Pod) -> bool {
+    let is_row = pod.ready.is_some() && pod.printed_age_secs().is_some() && pod.containers.is_empty();
+    is_row && pod_status(pod) == "Pending" && pod.node.is_some() && pod.ip.is_none()
+}
+
 fn held_up(input: &Input<'_>, pod: &Pod) -> bool {
     let state = state_of(pod);
     // `Init:0/1` is waiting; anything else after the colon is the state of a container.
@@ -134,7 +141,7 @@ fn held_up(input: &Input<'_>, pod: &Pod) -> bool {
     // Other rules cover what its events say; a pod that was replaced is only a record.
     let warned = input.events_of(pod).any(|it| it.kind == "Warning");
     let replaced = || input.is_replaced(pod) || youngest_sibling(input, pod).is_some();
-    (!is_covered || is_stopped_agent(pod))
+    (!is_covered || is_stopped_agent(pod) || is_unseen_by_kubelet(pod))
         && (!core || last)
         && !warned
         && (last || old() || input.has_victim(pod))
@@ -184,6 +191,7 @@ fn advice(state: &str) -> Wording {
         "Preempting" => say!(fix_check_replacement_leave),
         "SchedulingGated" => say!(fix_read_names),
         "DeadlineExceeded" => say!(fix_find_out),
+        "Pending" => say!(fix_check_kubelet),
         _ => say!(fix_fix_error),
     }
 }
@@ -236,7 +244,10 @@ fn finding(input: &Input<'_>, group: &Group<'_>) -> Option<Candidate> {
         .also(group.also())
         .why(why)
         .fix(fix)
-        .run(command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows)))
+        .run(match pod.node_name().filter(|_| is_unseen_by_kubelet(pod)) {
+            Some(node) => command!("kubectl describe node {node}", node).suggest(say!(shows_heartbeat)),
+            None => command!("kubectl describe pod{of} {name}", of, name).suggest(say!(shows)),
+        })
         .proof(evidence),
     )
 }

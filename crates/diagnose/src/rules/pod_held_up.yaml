@@ -24,6 +24,9 @@ en:
   summary: A pod is stuck, neither running nor finished.
   title_not_started: has not started
   why_pod_scheduled: 'The pod is scheduled, but its containers have not been created: a volume cannot be mounted, the pod network cannot be set up, a Secret or ConfigMap is missing, or a large image is still being pulled.'
+  shows_heartbeat: the node's Ready condition and its last heartbeat
+  why_kubelet_silent: The pod has a node, but that node's kubelet has not reported on it.
+  fix_check_kubelet: Check that the pod's node is Ready, and that its kubelet runs and can reach the API server.
   title_cannot_start_kubelet: 'cannot start: the kubelet cannot assign its resources'
   why_internal_kubelet: An internal kubelet hook (CPU, memory or topology manager) failed. The pod's own `lifecycle` hooks are not involved.
   title_held_back: is held back by a scheduling gate
@@ -81,6 +84,9 @@ zh:
   summary: Pod 停滞在某个状态，既没有运行，也没有结束。
   title_not_started: 一直没有启动
   why_pod_scheduled: 它已分配到节点，但容器没有创建：卷无法挂载、Pod 网络无法建立、Secret 或 ConfigMap 不存在，或仍在拉取很大的镜像。
+  shows_heartbeat: 节点的 Ready 状况及其最近一次心跳
+  why_kubelet_silent: Pod 已分配到节点，但该节点的 kubelet 从未上报它的状态。
+  fix_check_kubelet: 检查 Pod 所在的节点是否 Ready，以及它的 kubelet 是否在运行、能否访问 API Server。
   title_cannot_start_kubelet: 无法启动：kubelet 无法为它分配资源
   why_internal_kubelet: kubelet 的内部钩子（CPU、内存或拓扑管理器）执行失败。这与 Pod 自己的 `lifecycle` 钩子无关。
   title_held_back: 被调度门控阻挡

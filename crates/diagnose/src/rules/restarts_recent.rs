@@ -122,15 +122,10 @@ fn explained_by_reboots<'a>(cluster: &'a Cluster, nodes: &BTreeSet<&str>) -> BTr
     for reboot in nodes.iter().filter_map(|node| reboot(cluster, node)) {
         let frequent = reboot.pods.iter().filter(|pod| restarts_daily(cluster, pod)).count();
         if 2 * frequent <= reboot.pods.len() {
-            explained.extend(reboot.pods.into_iter().filter(|pod| !restarts_hourly(pod)).map(|pod| &pod.id));
+            explained.extend(reboot.pods.into_iter().filter(|pod| pod.age_secs.is_none() || !pod.restarts_hourly()).map(|pod| &pod.id));
         }
     }
     explained
-}
-
-fn restarts_hourly(pod: &Pod) -> bool {
-    let Some((restarts, age)) = pod.restarts.as_ref().zip(pod.age_secs.as_ref()) else { return false };
-    i64::try_from(restarts.value.count).is_ok_and(|count| count >= age.value / HOUR_SECS)
 }
 
 /// Whether a pod has restarted several times a day, which neither reboots nor a slow first start explain.
@@ -145,7 +140,10 @@ fn together(pods: &[&Pod]) -> Option<Candidate> {
     let (first, rest) = pods.split_first()?;
     let workloads: BTreeSet<&str> = pods.iter().map(|pod| workload_name(pod)).collect();
     let group = Group { rest: rest.to_vec(), ..Group::new(first) };
-    let title = say!(title_together, names = name_list(workloads.into_iter()));
+    let title = match workloads.first().filter(|_| workloads.len() == 1) {
+        Some(name) => say!(title_with_others, name = *name),
+        None => say!(title_together, names = name_list(workloads.into_iter())),
+    };
     Some(Candidate { why: say!(why_together), fix: say!(fix_together), ..restart_finding(&group, title) })
 }
 

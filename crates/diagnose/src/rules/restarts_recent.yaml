@@ -31,6 +31,7 @@ en:
   fix_recovered: No action is needed.
   title_between_crashes: '{name} is crash-looping, {count} restarts; it is ready only until its next crash'
   why_between_crashes: Its last run exited with code {code} after {secs} ‹second|seconds›. The kubelet then waited {wait} seconds, as it does after repeated crashes.
+  title_with_others: '{name} keeps restarting, most recently together with other pods'
   title_together: 'Pods keep restarting at the same time: {names}'
   why_together: Unrelated pods that restart together have a common cause. Controllers exit when a slow API server or etcd makes them lose their lease. If all pods of a node restart, the cause is the node or its runtime.
   fix_together: Read the previous log of one pod. If it reports a lost lease, check the API server and etcd.
@@ -56,6 +57,7 @@ zh:
   title_pods_recovered: '{workload} 的 {n} 个 Pod 最多重启 {count} 次后，已于 {minutes} 分钟前恢复'
   why_recovered: 容器已就绪，且本次运行的时间已远超上一次失败的那次运行。
   fix_recovered: 无需处理。
+  title_with_others: '{name} 反复重启，最近一次与其他 Pod 同时发生'
   title_together: 多个 Pod 反复同时重启：{names}
   why_together: 互不相关的 Pod 同时重启，说明存在共同的原因。API Server 或 etcd 过慢导致租约丢失时，控制器会退出。如果一个节点上的所有 Pod 都重启，则原因在该节点或其运行时。
   fix_together: 查看其中一个 Pod 上一次运行的日志。如果其中报告租约丢失，请检查 API Server 和 etcd。

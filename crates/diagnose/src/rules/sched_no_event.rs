@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole_model::component::Role;
+use porthole_model::identity::WorkloadId;
 use porthole_model::query::node_fit::untolerated;
 use porthole_model::query::pods::pod_line;
 use porthole_model::query::storage;
-use porthole_model::query::workload::{Group, workload_name, workload_of};
+use porthole_model::query::workload::Group;
 use porthole_model::scope::Listing;
 
 use crate::families::name_list::name_list;
@@ -20,7 +22,9 @@ pub(super) const RULE: Rule = Rule {
     site: &[Site::Scheduler],
     check,
     explains: &[Consequence::new("coredns-not-ready", |input, cause, effect| {
-        (no_nodes(input).is_some() && cause.is_about(&effect.subject)).then(|| say!(dns_has_no_node))
+        let pods: Vec<&Pod> = cause.objects().filter_map(|id| input.pods.get(id)).collect();
+        let is_shared = no_nodes(input).is_some() || stops_the_cluster(&pods);
+        (is_shared && cause.is_about(&effect.subject)).then(|| say!(dns_has_no_node))
     })],
     ..Rule::DEFAULT
 };
@@ -28,16 +32,29 @@ pub(super) const RULE: Rule = Rule {
 fn check(input: &Input<'_>) -> Vec<Candidate> {
     let waiting = input.waiting.unexplained.iter().flat_map(Group::pods);
     let pods: Vec<&Pod> = waiting.filter(|pod| old(input, pod) || input.has_victim(pod) || has_stuck_claim(input, pod)).collect();
-    let is_of_cluster = pods.iter().map(|pod| workload_name(pod)).collect::<BTreeSet<_>>().len() >= MANY_WORKLOADS;
+    let is_of_cluster = workload_names(&pods).len() >= MANY_WORKLOADS || stops_the_cluster(&pods);
     let mut by_namespace: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
     for pod in pods {
         by_namespace.entry(pod.id.namespace.as_deref().filter(|_| !is_of_cluster)).or_default().push(pod);
     }
     for pods in by_namespace.values_mut() {
         // The others may be waiting for it.
-        pods.order_by_key(|pod| !input.is_data_store(pod));
+        pods.order_by_key(|pod| (!input.is_data_store(pod), is_dns(pod)));
     }
     by_namespace.into_values().filter_map(|pods| Some(with_taint(input, finding(input, &pods)?))).collect()
+}
+
+fn workload_names<'a>(pods: &[&'a Pod]) -> BTreeSet<&'a str> {
+    pods.iter().map(|pod| WorkloadId::around(pod).name()).collect()
+}
+
+fn is_dns(pod: &Pod) -> bool {
+    pod.component.as_ref().is_some_and(|component| component.role == Role::Dns)
+}
+
+/// DNS pods need few resources and have a high priority. If they wait beside others, probably no node accepts any pod.
+fn stops_the_cluster(pods: &[&Pod]) -> bool {
+    pods.iter().any(|pod| is_dns(pod)) && workload_names(pods).len() >= MIN_WORKLOADS_WITH_DNS
 }
 
 /// Names the likely reason if a complete list of nodes shows a taint on each. A row does not show the pod's tolerations.
@@ -80,6 +97,7 @@ fn no_nodes(cluster: &Cluster) -> Option<&Listing> {
 
 /// If this many workloads have waiting pods, the finding is about the cluster.
 const MANY_WORKLOADS: usize = 10;
+const MIN_WORKLOADS_WITH_DNS: usize = 3;
 
 fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
     let (first, rest) = pods.split_first()?;
@@ -90,7 +108,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
         evidence = evidence.and(pod_line(pod), Wording::Empty);
     }
     let claims: Vec<_> = storage::pending_claims(cluster).into_iter().filter(|it| it.id.namespace.as_deref() == namespace).collect();
-    let workloads: BTreeSet<String> = pods.iter().map(|pod| workload_of(pod)).collect();
+    let workloads = workload_names(pods);
     let of_cluster = workloads.len() >= MANY_WORKLOADS || no_nodes(cluster).is_some();
     let why = if let Some(list) = no_nodes(cluster) {
         evidence = evidence.and(list.span, say!(note_node_list)).led_by(list.span);
@@ -100,6 +118,8 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
         say!(why_pod_not_same, claim = claim.id.name)
     } else if !cluster.nodes.is_empty() && cluster.nodes.values().all(|node| node.is_ready() == Some(false)) {
         say!(why_no_node)
+    } else if stops_the_cluster(pods) && cluster.nodes.is_empty() {
+        say!(why_even_dns)
     } else {
         say!(why_pod_not_scheduler)
     };
@@ -111,7 +131,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Candidate> {
             } else if rest.is_empty() {
                 say!(title_still_pending, name)
             } else {
-                say!(title_pods_still, n = pods.len(), which = name_list(workloads.iter().map(String::as_str)))
+                say!(title_pods_still, n = pods.len(), which = name_list(workloads.iter().copied()))
             },
         )
         .about(&if of_cluster { ObjectRef::cluster() } else { first.id.clone() })

@@ -28,7 +28,9 @@ en:
   why_all_tainted: A pod is scheduled only on a node whose taints it tolerates, and {node} has {taint}.
   fix_all_tainted: Find out why the taint is set. Then remove it, add a toleration to the pod, or add a node without it.
   note_taint: the taint
+  why_even_dns: Even the DNS pods wait, so probably no node is Ready, or every node has a taint.
 zh:
+  why_even_dns: 连 DNS Pod 都在等待，因此很可能没有 Ready 的节点，或者每个节点都有污点。
   summary: Pod 在等待节点，而文本没有说明原因。
   note_pending_since: 自创建起一直是 Pending
   note_node_list: 节点列表为空

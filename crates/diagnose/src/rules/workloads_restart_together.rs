@@ -37,7 +37,7 @@ fn finding(input: &Input<'_>, others: &[Candidate]) -> Option<Candidate> {
     restarts.order_by_key(|(secs, pod)| (*secs, &pod.id));
     let (middle, _) = *restarts.get(restarts.len() / 2)?;
     restarts.retain(|(secs, _)| (secs - middle).abs() <= WINDOW_SECS);
-    let n = restarts.iter().map(|(_, pod)| WorkloadId::of_replica(pod)).collect::<BTreeSet<_>>().len();
+    let n = restarts.iter().map(|(_, pod)| WorkloadId::around(pod)).collect::<BTreeSet<_>>().len();
     let ((_, first), rest) = restarts.split_first().filter(|_| n >= MIN_WORKLOADS)?;
     let mut evidence = Proof::new(pod_line(first), say!(note_restart));
     for (_, pod) in rest {

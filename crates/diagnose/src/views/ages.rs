@@ -8,6 +8,7 @@ use porthole_model::cluster::Cluster;
 use porthole_model::pod::Pod;
 
 use crate::result::diagnosis::Diagnosis;
+use crate::result::finding::Finding;
 use crate::result::incident::Incident;
 use crate::views::moments::{KeyMoment, STILL_FAILING, Stage, When};
 
@@ -18,9 +19,9 @@ const MIN_GAP_SECS: i64 = 1_800;
 /// A large incident is dated by its first pods, and a large namespace by its first.
 const MAX_PODS: usize = 200;
 
-/// Empty unless the failing pods are much younger than the others.
-pub fn moments(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Vec<KeyMoment> {
-    let findings = incident.findings().filter_map(|at| diagnosis.findings.get(at));
+/// Empty unless the failing pods are much younger than the others. `alike` are the causes that are drawn with that of the incident.
+pub fn moments(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident, alike: &[&Finding]) -> Vec<KeyMoment> {
+    let findings = incident.findings().filter_map(|at| diagnosis.findings.get(at)).chain(alike.iter().copied());
     let named = findings.flat_map(|finding| finding.objects()).filter(|id| id.kind == Kind::Pod).take(MAX_PODS);
     let mut failing: Vec<&Pod> = named.filter_map(|id| cluster.pods.get(id)).filter(|pod| pod.is_well() != Some(true)).collect();
     failing.order_by_key(|pod| (pod.printed_age_secs(), &pod.id));
@@ -39,10 +40,12 @@ pub fn moments(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) ->
     let older = neighbours.filter(|pod| !pod.is_over() && pod.is_ready() == Some(true)).filter_map(Pod::printed_age_secs).filter(is_older);
     let Some(before) = older.min() else { return Vec::new() };
     let is_old = |pod: &Pod| pod.printed_age_secs().is_some_and(|own| is_older(&own));
-    // A new pod does not date a fault that it shares with an old one.
-    let of_cause = || diagnosis.findings.get(incident.root).into_iter().flat_map(|root| root.objects()).take(MAX_PODS);
-    let is_old_victim = |id| cluster.pods.get(id).is_some_and(|pod| pod.state() == youngest.state() && is_old(pod));
-    if of_cause().any(|id| *id == youngest.id) && of_cause().any(is_old_victim) {
+    // A new pod does not date a fault that it shares with an old one, nor the crashes of an old cause.
+    let of_cause =
+        || diagnosis.findings.get(incident.root).into_iter().chain(alike.iter().copied()).flat_map(Finding::objects).take(MAX_PODS);
+    let is_of_cause = of_cause().any(|id| *id == youngest.id);
+    let is_undated = |pod: &Pod| is_old(pod) && (pod.state().is_crashing() || is_of_cause && pod.state() == youngest.state());
+    if of_cause().filter_map(|id| cluster.pods.get(id)).any(is_undated) {
         return Vec::new();
     }
 

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_base::i18n::Phrase;
 use porthole_base::order::SharedSort;
 use porthole_base::phrase;
+use porthole_base::strings::without_ordinal;
+use porthole_model::object_ref::ObjectRef;
 use porthole_model::query::pods::list_names;
 
 use crate::result::diagnosis::Diagnosis;
@@ -12,7 +14,7 @@ use crate::result::finding::Finding;
 use crate::result::incident::Trouble;
 
 /// Two can fail alike by chance, and their own titles say more.
-const MIN_WORKLOADS: usize = 3;
+pub(crate) const MIN_WORKLOADS: usize = 3;
 
 pub struct Row {
     /// The indices of its incidents, in order.
@@ -64,7 +66,7 @@ pub fn positions(diagnosis: &Diagnosis, is_listed: &dyn Fn(usize) -> bool) -> Ve
     for incidents in alike.into_values() {
         let objects = incidents.iter().filter_map(|at| member(diagnosis, *at)).flat_map(|(root, _)| root.objects());
         let mut workloads = BTreeSet::new();
-        if incidents.len() >= MIN_WORKLOADS && objects.filter(|id| workloads.insert(id.workload())).nth(MIN_WORKLOADS - 1).is_some() {
+        if incidents.len() >= MIN_WORKLOADS && objects.filter(|id| workloads.insert(workload(id))).nth(MIN_WORKLOADS - 1).is_some() {
             rows.push(incidents);
         } else {
             rows.extend(incidents.into_iter().map(|at| vec![at]));
@@ -74,13 +76,18 @@ pub fn positions(diagnosis: &Diagnosis, is_listed: &dyn Fn(usize) -> bool) -> Ve
     rows
 }
 
+/// The namespace and the name of its workload. `db-0` and `db-1` count as one.
+fn workload(id: &ObjectRef) -> (Option<&str>, &str) {
+    (id.namespace.as_deref(), without_ordinal(&id.name).unwrap_or(id.workload().1))
+}
+
 fn member(diagnosis: &Diagnosis, at: usize) -> Option<(&Finding, &Trouble)> {
     let incident = diagnosis.incidents.get(at)?;
     diagnosis.findings.get(incident.root).zip(incident.trouble.as_ref())
 }
 
 fn group(members: &[(&Finding, &Trouble)]) -> Option<Group> {
-    let workloads: BTreeSet<_> = members.iter().flat_map(|(root, _)| root.objects()).map(|id| id.workload()).collect();
+    let workloads: BTreeSet<_> = members.iter().flat_map(|(root, _)| root.objects()).map(workload).collect();
     let (_, first) = members.first()?;
     let names = list_names(workloads.iter().map(|(_, name)| *name).collect::<BTreeSet<_>>().into_iter());
     let is_shared = |circumstance: &&Phrase| members.iter().all(|(_, trouble)| trouble.circumstances.contains(circumstance));

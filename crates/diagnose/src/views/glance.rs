@@ -88,7 +88,10 @@ pub(crate) fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: 
     let first = of_states.chain(of_messages.map(|secs| Stamp(end.0.saturating_sub(secs)))).min();
     let dated_secs = first.map(|first| end.0.saturating_sub(first.0));
     // Ages count from when the output was printed, which can be much later than the newest time in it.
-    let pods = findings().flat_map(Finding::objects).flat_map(|id| {
+    // A pod on a failing node may have been waiting for a reason of its own.
+    let is_own = |finding: &Finding, id: &ObjectRef| finding.subject.kind != Kind::Node || id.kind == Kind::Node;
+    let own = findings().flat_map(|finding| finding.objects().filter(move |id| is_own(finding, id)));
+    let pods = own.flat_map(|id| {
         let on_node = cluster.pods_on(&id.name).filter(move |pod| id.kind == Kind::Node && on_lost_node(cluster, pod) && pod.is_over());
         cluster.pods.get(id).into_iter().chain(on_node)
     });

@@ -45,7 +45,7 @@ impl Moments {
         }
         let (subject, moments) = if let Some(incident) = focus.incident {
             let dated = of_open(cluster, diagnosis, incident);
-            let moments = if adds_fact(&dated) { dated } else { ages::moments(cluster, diagnosis, incident) };
+            let moments = if adds_fact(&dated) { dated } else { ages::moments(cluster, diagnosis, incident, &focus.alike) };
             (&diagnosis.findings.get(incident.root)?.subject, moments)
         } else {
             let (note, past) = diagnosis.leading_past_incident()?;

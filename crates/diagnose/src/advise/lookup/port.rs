@@ -1,6 +1,7 @@
 //! Looks up the process that holds a port on which a program cannot listen.
 
 use porthole_model::identity::is_same_host;
+use porthole_model::query::pods::uses_host_network;
 
 use crate::advise::settled::Settled;
 use crate::prelude::*;
@@ -22,16 +23,8 @@ pub(super) fn holder(input: &Input<'_>, root: &Candidate) -> Option<Settled> {
     let why = if root.subject.kind == Kind::Pod { say!(why_pod, name, port) } else { say!(why, name, port) };
     // Stopping a part of a running cluster needs the entry's own precautions.
     let is_of_cluster = ["kube", "etcd", "k3s", "rke2"].iter().any(|prefix| name.starts_with(prefix));
-    let is_host_port = input.pods.get(&root.subject).is_none_or(|pod| shares_host_network(input, pod));
+    // Any other pod has ports of its own, which no program on the host can hold.
+    let is_host_port = input.pods.get(&root.subject).is_none_or(|pod| uses_host_network(input, pod));
     let fix = if is_of_cluster || !is_host_port { root.fix.clone() } else { say!(fix, name, port) };
     Some(Settled::new(why, fix).shown_by(process.span, say!(note)))
-}
-
-/// Whether the text shows it. Any other pod has ports of its own, which no program on the host can hold.
-fn shares_host_network(input: &Input<'_>, pod: &Pod) -> bool {
-    let spec = input.graph.spec(&pod.id).and_then(|spec| spec.pod_spec());
-    let node_ip = pod.node.as_ref().and_then(|node| input.nodes.get(&node.value)?.internal_ip.as_ref());
-    spec.is_some_and(|spec| spec.is_true("hostNetwork"))
-        || pod.ip.as_ref().zip(node_ip).is_some_and(|(own, of_node)| own.value == of_node.value)
-        || pod.component.as_ref().is_some_and(|component| component.role.is_control_plane())
 }

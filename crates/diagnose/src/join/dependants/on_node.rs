@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use porthole_model::component::Role;
 use porthole_model::identity::{Basis, role_of};
 use porthole_model::node::Node;
+use porthole_model::query::pods::uses_host_network;
 
 use crate::families::pending::{blocking_cordons, closed_home, waits_for_lost_node};
 use crate::join::dependants::cluster_wide::{outage, outage_of_role, waits_for_node};
@@ -169,8 +170,11 @@ pub(super) fn sandbox(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<E
 /// A pod needs the network agent to get its sandbox, and to release it.
 pub(super) fn pod_network(providers: &Providers<'_>, effect: &Fault<'_>) -> Option<Explanation> {
     let input = providers.input;
-    let uses_host_network = |role: Role| role.is_core() || matches!(role, Role::Cni | Role::KubeProxy);
-    let is_of_pod = effect.subject.kind == Kind::Pod && role_of(input, &effect.subject).is_none_or(|(role, _)| !uses_host_network(role));
+    let is_on_host = match input.pods.get(&effect.subject) {
+        Some(pod) => uses_host_network(input, pod),
+        None => role_of(input, &effect.subject).is_some_and(|(role, _)| role.uses_host_network()),
+    };
+    let is_of_pod = effect.subject.kind == Kind::Pod && !is_on_host;
     let is_placed = effect.depth == Depth::State && effect.is_in(Phase::Run) && node_of(input, &effect.subject).is_some();
     let lacks_sandbox = (effect.is_in(Phase::Sandbox) || is_placed) && effect.pods(input).all(|pod| pod.ip.is_none());
     let is_stuck = effect.phases == [Phase::Stop] && effect.depth == Depth::State;

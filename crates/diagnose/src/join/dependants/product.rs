@@ -1,7 +1,6 @@
 //! A part of a known product may crash because a part that it calls is down.
 
 use porthole_model::identity::Basis;
-use porthole_model::query::pods::pod_status;
 use porthole_model::records::{Record, record_of_pod};
 
 use crate::join::dependants::Providers;
@@ -18,13 +17,13 @@ pub(super) fn called_part(providers: &Providers<'_>, effect: &Fault<'_>) -> Opti
     let is_called = |cause: &Fault<'_>| {
         let Some((callee, part)) = input.pods.get(&cause.subject).and_then(|pod| Some((pod, record_of_pod(pod)?))) else { return false };
         // Init containers that fail in both are more likely to share a cause, such as an injected sidecar.
-        if is_initialising(pod) && is_initialising(callee) {
+        if pod.is_blocked_by_init() && callee.is_blocked_by_init() {
             return false;
         }
         // Of two parts that call each other, neither comes first.
         part.product() == caller.product()
-            && calls(caller, part)
-            && !calls(part, caller)
+            && caller.talks_to(part.id)
+            && !part.talks_to(caller.id)
             && providers.stops(cause)
             && !providers.has_serving_replica(callee)
             && !fails_without_call(input, pod, part)
@@ -36,13 +35,7 @@ pub(super) fn called_part(providers: &Providers<'_>, effect: &Fault<'_>) -> Opti
 fn fails_without_call(cluster: &Cluster, caller: &Pod, callee: &Record) -> bool {
     let neighbours = cluster.pods_in(caller.id.namespace.as_deref()).take(MAX_NEIGHBOURS);
     let mut alike = neighbours.filter(|pod| pod.state().is_crashing() && pod.state() == caller.state()).filter_map(record_of_pod);
-    alike.any(|other| other.product() == callee.product() && other.id != callee.id && !calls(other, callee) && !calls(callee, other))
-}
-
-fn is_initialising(pod: &Pod) -> bool {
-    pod_status(pod).starts_with("Init:")
-}
-
-fn calls(caller: &Record, callee: &Record) -> bool {
-    caller.peers.split(' ').any(|peer| peer == callee.id)
+    alike.any(|other| {
+        other.product() == callee.product() && other.id != callee.id && !other.talks_to(callee.id) && !callee.talks_to(other.id)
+    })
 }

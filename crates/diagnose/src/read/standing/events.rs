@@ -45,6 +45,8 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
     (&["MissSchedule", "TooManyMissedTimes", "FailedNeedsStart", "UnknownTimeZone"], &["SuccessfulCreate"]),
     (&["VolumeResizeFailed", "FileSystemResizeFailed"], &["VolumeResizeSuccessful", "FileSystemResizeSuccessful"]),
     (&["FailedToCreateEndpoint"], &[]),
+    // Source: operator-framework/api, `pkg/operators/v1alpha1/clusterserviceversion_types.go`.
+    (&["RequirementsNotMet"], &["AllRequirementsMet"]),
 ];
 
 /// Words in the STATUS of the resources of Flux, Argo CD and External Secrets.

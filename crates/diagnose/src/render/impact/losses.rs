@@ -1,4 +1,4 @@
-//! What is lost with a workload: the work of an add-on, a way in from outside, or the workload itself.
+//! What is lost with a workload: the work of a known component, a way in from outside, or the workload itself.
 
 use std::collections::BTreeSet;
 
@@ -18,6 +18,8 @@ use porthole_model::records::{Record, record_named};
 
 /// A shorter table may be the result of `grep`.
 const MIN_WHOLE_TABLE: usize = 4;
+/// A namespace with more pods is not searched for another instance of an application, and is assumed to have one.
+const MAX_NEIGHBOURS: usize = 200;
 
 pub(super) fn without_dns(cluster: &Cluster, down: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
     let mut pods = cluster.pods_of(Role::Dns).filter(|pod| !pod.is_over()).peekable();
@@ -25,38 +27,23 @@ pub(super) fn without_dns(cluster: &Cluster, down: &BTreeSet<&ObjectRef>) -> Opt
     is_down.then(|| phrase!("Cluster DNS is down: no DNS pod is ready.", "集群 DNS 不可用：没有就绪的 DNS Pod。"))
 }
 
-/// What the cluster loses with an add-on that has no ready pod. The rules for the control plane, DNS and the pod network usually say that
-/// themselves, unless it `is_unsaid`.
-pub(super) fn without_add_on(
-    cluster: &Cluster,
-    replicas: &Replicas<'_>,
-    workload: &Serving<'_>,
-    down: &BTreeSet<&ObjectRef>,
-    is_unsaid: bool,
-) -> Option<Phrase> {
-    let pod = workload.pods.first()?;
-    let (role, placement) = pod.component.as_ref().map(|component| (component.role, component.placement))?;
-    let has_own_rules = role.is_core() || matches!(role, Role::Dns | Role::Cni | Role::KubeProxy);
+/// What is lost with a known component that has no ready pod. The rules for the control plane, DNS and the pod network usually say that
+/// themselves, and an application is too small a loss beside others. Both count only if the impact `is_unsaid`.
+pub(super) fn without_component(cluster: &Cluster, workload: &Serving<'_>, down: &BTreeSet<&ObjectRef>, is_unsaid: bool) -> Option<Phrase> {
+    let pod = workload.pods.first().filter(|pod| is_in_whole_list(cluster, pod))?;
+    // The list itself shows that the API server and etcd have answered.
+    let has_answered = pod.component.as_ref().is_some_and(|component| matches!(component.role, Role::ApiServer | Role::Etcd));
+    let record = cluster.record_of(&pod.id).filter(|_| !has_answered)?;
+    let has_own_rules = pod.component.as_ref().is_some_and(|component| component.role.uses_host_network() || component.role == Role::Dns);
+    if !is_unsaid && (has_own_rules || pod.component.is_none()) {
+        return None;
+    }
     // An agent serves only its own node, so the others do not replace it.
-    let is_daemon = placement == Placement::PerNode && matches!(WorkloadId::of_replica(pod).kind(), None | Some(Kind::DaemonSet));
-    let is_agent = matches!(role, Role::Cni | Role::KubeProxy) || is_daemon && is_unsaid;
-    if has_own_rules && !is_unsaid || !is_agent && !workload.ready(down).is_empty() {
+    let is_lost = is_unsaid && is_agent(pod) || workload.ready(down).is_empty() && !has_substitute(cluster, pod, record, down);
+    if !is_lost || !has_own_rules && !does_its_work(pod, record) {
         return None;
     }
-    let record = cluster.record_of(&pod.id).filter(|_| is_in_whole_list(cluster, pod))?;
-    // Any workload may run in the namespace of a product, so only its name or its image shows that it does the product's work.
-    let by_itself = || record_named(None, &pod.id.name, &images_of(pod));
-    if record.id == record.product() && !has_own_rules && by_itself().is_none_or(|own| own.id != record.id) {
-        return None;
-    }
-    // A pod that is none of the known parts of a product has the product's record. The product is not down while another part runs.
-    let is_same = |own: &Record| own.id == record.id || record.parts.iter().any(|part| part.id == own.id);
-    let replaces_it = |other: &Pod| !other.is_over() && !down.contains(&&other.id) && cluster.record_of(&other.id).is_some_and(is_same);
-    if !is_agent && cluster.pods_of(role).any(replaces_it) {
-        return None;
-    }
-    let fails_alone = replicas.unready <= workload.pods.len() - workload.ready(down).len();
-    let loss = if fails_alone { record.without.phrase() } else { record.loss() };
+    let loss = record.loss();
     // The headline of an incident about one workload has named it.
     if is_unsaid {
         return Some(loss);
@@ -64,11 +51,42 @@ pub(super) fn without_add_on(
     Some(phrase!("{name} is down. {loss}", "{name} 不可用。{loss}", name = record.name, loss = loss))
 }
 
+fn is_agent(pod: &Pod) -> bool {
+    let may_be_daemon = matches!(WorkloadId::of_replica(pod).kind(), None | Some(Kind::DaemonSet));
+    may_be_daemon && pod.component.as_ref().is_some_and(|component| component.placement == Placement::PerNode)
+}
+
+/// Any workload may run in the namespace of a product, so only its name or its image shows that it does the product's work.
+fn does_its_work(pod: &Pod, record: &Record) -> bool {
+    let is_task = WorkloadId::of_replica(pod).is_task();
+    record.id != record.product() || !is_task && record_named(None, &pod.id.name, &images_of(pod)).is_some_and(|own| own.id == record.id)
+}
+
+/// Whether another pod may do the work of one that is down. A pod that is no known part of a product has the product's record. It stands
+/// for the whole only if it has the product's name, or if none of the parts runs.
+fn has_substitute(cluster: &Cluster, pod: &Pod, record: &Record, down: &BTreeSet<&ObjectRef>) -> bool {
+    let is_main_program = WorkloadId::around(pod).name().ends_with(record.id);
+    let is_same = |own: &Record| own.id == record.id || !is_main_program && own.product() == record.id;
+    let substitutes = |other: &Pod| {
+        cluster.is_serving(other) != Some(false) && !down.contains(&&other.id) && cluster.record_of(&other.id).is_some_and(is_same)
+    };
+    match &pod.component {
+        Some(component) => cluster.pods_of(component.role).any(substitutes),
+        None => {
+            let mut neighbours = cluster.pods_in(pod.id.namespace.as_deref());
+            neighbours.by_ref().take(MAX_NEIGHBOURS).any(substitutes) || neighbours.next().is_some()
+        }
+    }
+}
+
 /// An evicted agent leaves its node without one, unless there are still as many as nodes.
 pub(super) fn without_ended_agents(cluster: &Cluster, replicas: &Replicas<'_>, ended: &BTreeSet<&ObjectRef>) -> Option<Phrase> {
     let first = cluster.pods.get(ended.first()?).filter(|pod| is_in_whole_list(cluster, pod))?;
     let agent = replicas.workload(WorkloadId::of_replica(first))?;
-    without_agents(&agent, Some(cluster.nodes.len().saturating_sub(agent.pods.len()).min(ended.len())).filter(|lacking| *lacking > 0)?)
+    // Without a list of nodes, the ended pods count: their controller deletes them when it replaces them.
+    let lacking =
+        if cluster.nodes.is_empty() { ended.len() } else { cluster.nodes.len().saturating_sub(agent.pods.len()).min(ended.len()) };
+    without_agents(&agent, lacking).filter(|_| lacking > 0)
 }
 
 /// Each pod of a network agent serves one node. `n` of them are down.
