@@ -1,6 +1,10 @@
 //! The large words on the card of a cause repeat its title, and equal faults are drawn alike.
 
 use porthole_base::i18n::Lang;
+use porthole_diagnose::views::glance::incident_age;
+use porthole_explain::incident::State;
+use porthole_explain::incident::stage::Stage;
+use porthole_explain::incident::start::{sources, states};
 use porthole_export::captions::title_text;
 use porthole_layout::diagram::{DiagramRequest, draw};
 use porthole_layout::scene::{Health, Part, Scene};
@@ -100,4 +104,98 @@ fn equal_victims_have_one_colour() {
     }
     let scene = picture(&read(text.as_bytes()));
     assert_eq!(["berths", "cranes", "pilots"].map(|name| card(&scene, name).health), [Health::Look; 3]);
+}
+
+#[test]
+fn a_pod_that_restarts_often_does_not_stay_up() {
+    for (restarts, expected) in [("300", State::Look), ("3", State::Done), ("300 (4m ago)", State::Look), ("300 (2d ago)", State::Done)] {
+        let report = read(format!("NAME READY STATUS RESTARTS AGE\ncrane-0 0/1 Running {restarts} 3d\n"));
+        let (pod, statements) = sources(&report.cluster, &report.cluster.pods.values().next().unwrap().id);
+        let stays_up = states(pod, &statements, None).into_iter().find(|step| step.stage == Stage::StaysUp).unwrap();
+        assert_eq!(stays_up.state, expected, "{restarts}");
+    }
+}
+
+#[test]
+fn the_failing_add_ons_of_a_namespace_share_its_frame() {
+    let mut text = "$ kubectl get pods -A\nNAMESPACE NAME READY STATUS RESTARTS AGE\n".to_owned();
+    for name in
+        ["coredns-5d8f7c6b94-x2x4z", "etcd-cp", "kube-apiserver-cp", "kube-controller-manager-cp", "kube-proxy-b7n9q", "kube-scheduler-cp"]
+    {
+        text += &format!("kube-system {name} 1/1 Running 0 9d\n");
+    }
+    for name in ["dashboard-metrics-scraper", "kubernetes-dashboard"] {
+        text += &format!("kubernetes-dashboard {name}-7d4b9c6f5d-k8wzt 0/1 ImagePullBackOff 0 2h\n");
+    }
+    let scene = picture(&read(text));
+    let frame = card(&scene, "kubernetes-dashboard").rect;
+    let failing: Vec<&Part> = scene.parts.iter().filter(|part| part.is_card() && part.health == Health::Broken).collect();
+    assert_eq!(failing.iter().filter(|part| (frame.y..frame.bottom()).contains(&part.rect.y)).count(), 2, "{}", words(&scene));
+}
+
+#[test]
+fn a_node_holds_the_pods_that_it_evicted() {
+    let report = read(include_str!("../rules/node-evicts-pods/fires-shown-as-errors.txt").split("#=").next().unwrap());
+    let scene = picture(&report);
+    let node = scene.parts.iter().position(|part| title_text(part, Lang::En) == "w-4");
+    let inside: Vec<String> = scene.parts.iter().filter(|part| part.parent == node).map(|part| title_text(part, Lang::En)).collect();
+    assert!(["cart", "ledger", "web"].iter().all(|name| inside.iter().any(|title| title == name)), "{}", words(&scene));
+}
+
+#[test]
+fn nodes_with_values_of_one_taint_share_a_card() {
+    let taints = ["a", "b", "c"].map(|value| format!("1 node(s) had untolerated taint {{pool: {value}}}")).join(", ");
+    let scene = picture(&read(format!(
+        "LAST SEEN   TYPE      REASON             OBJECT        MESSAGE\n\
+         40s         Warning   FailedScheduling   pod/crane-0   0/3 nodes are available: {taints}.\n"
+    )));
+    assert_eq!(card(&scene, "3 nodes tainted").health, Health::Broken);
+}
+
+#[test]
+fn workloads_that_one_finding_names_are_drawn_alike() {
+    let scene = picture(&read(
+        "NAME                    READY   UP-TO-DATE   AVAILABLE   AGE\n\
+         deployment.apps/crane   0/2     0            0           16h\n\n\
+         NAME                     READY   AGE\n\
+         statefulset.apps/tally   0/3     16h\n",
+    ));
+    assert_eq!([card(&scene, "crane").health, card(&scene, "tally").health], [Health::Broken; 2]);
+}
+
+#[test]
+fn dns_is_an_effect_of_the_missing_network_plugin() {
+    let mut text = "$ kubectl get pods -A\nNAMESPACE NAME READY STATUS RESTARTS AGE\n".to_owned();
+    text += "kube-system coredns-5d8f7c6b94-x2x4z 0/1 Pending 0 3h\n";
+    for name in ["etcd-cp", "kube-apiserver-cp", "kube-controller-manager-cp", "kube-proxy-b7n9q", "kube-scheduler-cp"] {
+        text += &format!("kube-system {name} 1/1 Running 0 3h\n");
+    }
+    let scene = picture(&read(text));
+    let (dns, network) = (card(&scene, "CoreDNS"), card(&scene, "pod network (CNI)"));
+    assert_eq!((dns.health, dns.parent), (Health::Look, network.parent), "{}", words(&scene));
+}
+
+#[test]
+fn a_pod_that_was_stuck_before_does_not_date_a_lost_node() {
+    let report = read(
+        "$ kubectl get nodes\nNAME STATUS ROLES AGE VERSION\nw-1 Ready <none> 9d v1.34.2\nw-2 NotReady <none> 9d v1.34.2\n\
+         $ kubectl get pods -o wide\n\
+         NAME                     READY   STATUS             RESTARTS   AGE   IP           NODE\n\
+         crane-5d8f7c6b94-x2x4z   0/1     ImagePullBackOff   0          3h    10.244.2.7   w-2\n\
+         tally-5d8f7c6b94-b7n9q   1/1     Running            0          15m   10.244.2.8   w-2\n",
+    );
+    assert_eq!(incident_age(&report.cluster, &report.diagnosis, &report.diagnosis.incidents[0]), None);
+}
+
+#[test]
+fn a_service_is_not_joined_to_the_operator_of_its_name() {
+    for (service, is_joined) in [("minio", false), ("minio-webhook", true)] {
+        let report = read(format!(
+            "$ kubectl get pods,svc -n quay\n\
+             NAME READY STATUS RESTARTS AGE\npod/minio-operator-5d8f7c6b94-x2x4z 1/1 Running 0 3h\npod/tally-0 0/1 Pending 0 3h\n\n\
+             NAME TYPE CLUSTER-IP EXTERNAL-IP PORT(S) AGE\nservice/{service} ClusterIP 10.96.0.9 <none> 443/TCP 3h\n"
+        ));
+        let scene = picture(&report);
+        assert_eq!(scene.edges.iter().any(|edge| edge.to == card(&scene, "minio-operator").id), is_joined, "{}", words(&scene));
+    }
 }

@@ -55,10 +55,10 @@ fn a_pod_shows_how_far_its_start_got() {
         ("exit-137-oom/fires-described", "+++++++X."),
         ("liveness-failing/fires-timeout", "+++++++X."),
         ("liveness-failing/fires-many-times", "+++++++!+"),
-        // Events alone only prove the steps that they mention.
-        ("pod-sandbox-failed/fires-events-only", "???X?????"),
-        ("pod-sandbox-failed/fires-assigned", "?+?X?????"),
-        ("sched-insufficient/fires-message-alone", "?X???????"),
+        // Events alone prove the steps that they mention, and those that must have come before.
+        ("pod-sandbox-failed/fires-events-only", "++?X?????"),
+        ("pod-sandbox-failed/fires-assigned", "++?X?????"),
+        ("sched-insufficient/fires-message-alone", "+X???????"),
         // The same holds for the state of a container.
         ("exit-137-oom/fires-two-lines", "???????X?"),
     ] {

@@ -2,8 +2,10 @@
 
 mod states;
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
+use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_diagnose::result::diagnosis::ByObject;
 use porthole_diagnose::result::finding::{Finding, Severity};
@@ -23,6 +25,8 @@ use crate::scene::{Caption, Health};
 pub(crate) struct Ranked<'a> {
     report: &'a Report,
     findings: ByObject<'a>,
+    /// The most severe finding that names a cause, by its subject. Few do, so this is much quicker to search than `findings`.
+    causes: BTreeMap<&'a ObjectRef, &'a Finding>,
     /// Filled on first use; `None` if only a few pods are looked up.
     states: Option<StateCache>,
     is_excerpt: bool,
@@ -39,12 +43,29 @@ impl<'a> Ranked<'a> {
     }
 
     pub(crate) fn with_states(report: &'a Report, states: StateCache) -> Self {
-        Self { report, findings: report.diagnosis.by_object(), states: Some(states), is_excerpt: is_excerpt(&report.sources) }
+        Self::with_index(report, report.diagnosis.by_object(), Some(states))
     }
 
     /// Indexes only findings about `wanted` objects. The others then have none.
     pub(crate) fn among(report: &'a Report, wanted: &dyn Fn(&ObjectRef) -> bool) -> Self {
-        Self { report, findings: report.diagnosis.by_object_of(wanted), states: None, is_excerpt: is_excerpt(&report.sources) }
+        Self::with_index(report, report.diagnosis.by_object_of(wanted), None)
+    }
+
+    fn with_index(report: &'a Report, findings: ByObject<'a>, states: Option<StateCache>) -> Self {
+        let mut causes: BTreeMap<&ObjectRef, &Finding> = BTreeMap::new();
+        for finding in &report.diagnosis.findings {
+            let names_cause = finding.root_brief().is_some() && !finding.is_bare_symptom();
+            let is_worst = || causes.get(&finding.subject).is_none_or(|known| known.severity <= finding.severity);
+            if names_cause && finding.severity > Severity::Info && finding.subject.kind != Kind::Node && is_worst() {
+                causes.insert(&finding.subject, finding);
+            }
+        }
+        Self { report, findings, causes, states, is_excerpt: is_excerpt(&report.sources) }
+    }
+
+    /// The finding that says why an object fails. A node keeps its own state instead.
+    pub(crate) fn named_cause(&self, object: &ObjectRef) -> Option<&'a Finding> {
+        self.causes.get(object).copied()
     }
 
     /// The findings about an object.

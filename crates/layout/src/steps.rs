@@ -58,7 +58,8 @@ pub fn steps(diagnosis: &Diagnosis, at: usize) -> Vec<Step> {
         if findings.iter().all(|at| is_equal_node(diagnosis, incident.root, *at))
             && let Some((first, own)) = steps.first_mut().zip(members.first_mut())
         {
-            first.about.extend(about(&findings));
+            // The pods of a node that is not drawn are no cause.
+            first.about.extend(about(&findings).into_iter().map(|objects| objects.into_iter().take(1).collect()));
             own.append(&mut findings);
         }
         let after = effects.first().and_then(|it| members.iter().position(|of| of.contains(&it.cause)));

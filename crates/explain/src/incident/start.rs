@@ -236,7 +236,7 @@ pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option
         progress.from = Stage::Volumes;
     }
     let serves = pod.is_some_and(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(true));
-    let restarted_recently = pod.and_then(|pod| pod.restarts.as_ref()?.value.last_ago_secs).is_some_and(|it| !is_old(it));
+    let restarted_recently = pod.is_some_and(has_restarted_recently);
     let ended = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some()));
     let has_init =
         pod.is_some_and(|pod| pod.containers.iter().any(|it| it.init)) || progress.as_ref().is_some_and(|it| it.to == Stage::Init);
@@ -256,6 +256,7 @@ pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option
             Some(it) if stage == it.to && it.fails => State::Failed,
             Some(_) if stage == Stage::Started && reported_failure == Some(false) => State::Done,
             Some(_) => State::NotShown,
+            None if reported_failure.is_none() && is_implied(stage, statements) => State::Done,
             // Only the container's exit status was pasted.
             None if stage == Stage::StaysUp && ended => State::Failed,
             None => reported_failure.map_or(State::NotShown, |fails| if fails { State::Failed } else { State::Done }),
@@ -263,6 +264,20 @@ pub fn states(pod: Option<&Pod>, statements: &[Statement<'_>], diagnosed: Option
     };
     let steps = STAGES.into_iter().filter(|(stage, ..)| *stage != Stage::Init || has_init);
     steps.map(|(stage, name, what)| StageState { stage, name, what, state: state(stage) }).collect()
+}
+
+/// A statement about a later stage shows those that come before all containers. The kubelet checks the node's network before the volumes.
+fn is_implied(stage: Stage, statements: &[Statement<'_>]) -> bool {
+    let reports = || statements.iter().filter_map(stage_of);
+    let is_passed = reports().any(|(later, fails)| later > stage && !(fails && (later, stage) == (Stage::Network, Stage::Volumes)));
+    stage < Stage::Init && is_passed && !reports().any(|(earlier, fails)| fails && earlier < stage)
+}
+
+fn has_restarted_recently(pod: &Pod) -> bool {
+    match pod.restarts.as_ref().and_then(|restarts| restarts.value.last_ago_secs) {
+        Some(ago) => !is_old(ago),
+        None => pod.restarts_hourly(),
+    }
 }
 
 /// The explanation for a pod that the kubelet evicted or rejected, at any stage.

@@ -3,7 +3,6 @@
 use porthole_base::kind::Kind;
 use porthole_diagnose::result::finding::Severity;
 use porthole_model::object_ref::ObjectRef;
-use porthole_model::part::PartId;
 
 use crate::diagram::focus::Focus;
 use crate::health::Ranked;
@@ -16,8 +15,7 @@ pub(super) fn make_neutral(scene: &mut Scene, report: &Ranked<'_>, focus: &Focus
     let is_unready = |id: &ObjectRef| report.cluster.pods.get(id).is_some_and(|pod| pod.is_well() == Some(false));
     for part in scene.parts.iter_mut().filter(|part| part.health == Health::Look && part.is_card() && !part.is_fold()) {
         let is_unexplained = part.letter.is_none() && focus.rank_of(&part.id, &part.objects).is_none();
-        let is_workload = matches!(part.id, PartId::Pod(_)) && part.objects.iter().any(is_unready);
-        if is_unexplained && is_workload && !part.objects.iter().any(is_involved) {
+        if is_unexplained && part.objects.iter().any(is_unready) && !part.objects.iter().any(is_involved) {
             part.health = Health::Unknown;
         }
     }

@@ -101,6 +101,10 @@ impl Machine {
         let is_agent = |pod: &Pod| agents.iter().any(|agent| agent.objects.contains(&pod.id));
         let (mut named, pods): (Vec<&Pod>, Vec<&Pod>) =
             pods.into_iter().partition(|pod| is_cause && !is_agent(pod) && is_victim(report, pod));
+        // Pods that the node has evicted no longer run there, but they are what it affects.
+        let of_cause = focus.findings.first().filter(|_| is_cause).into_iter().flat_map(|(root, _)| &root.also);
+        named
+            .extend(of_cause.filter_map(|id| report.cluster.pods.get(id)).filter(|pod| pod.has_finished() && pod.is_well() == Some(false)));
         // The user's applications come before the add-ons.
         named.order_by_key(|pod| pod.component.is_some());
         let mut victims: Vec<ObjectCard> = named.into_iter().map(|pod| victim(report, pod)).collect();

@@ -133,7 +133,10 @@ impl Overview {
 
     pub(crate) fn draw(&self, report: &Ranked<'_>, focus: &Focus<'_>, room: Size) -> Scene {
         // The places of the roles leave the control plane no room for the words of a fault.
-        let has_rows = self.map.is_some() || focus.shows_only_faults() || self.components.has_fault();
+        let has_rows = self.map.is_some()
+            || self.ghost.is_some() && self.namespaces.is_empty()
+            || focus.shows_only_faults()
+            || self.components.has_fault();
         let (mut scene, mut wires) = if has_rows { self.in_rows(focus, room) } else { self.fitted(room) };
         incident_lines::add(report, focus, &mut scene, &mut wires);
         connect(&mut scene, wires);

@@ -1,5 +1,7 @@
 //! What leads to the drawn pod, and what it needs.
 
+use std::collections::BTreeSet;
+
 use porthole_base::i18n::Phrase;
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
@@ -254,7 +256,8 @@ fn near_match(subject: &Subject<'_>, missing: &ObjectRef) -> Option<Panel> {
 fn keys(subject: &Subject<'_>, target: &Item) -> Option<Setting> {
     let references = subject.report.cluster.graph.references_from(subject.item.holder.as_ref()?).iter();
     let to_target = references.filter(|reference| reference.relation == Relation::Needs && target.card.objects.contains(&reference.wanted));
-    let keys: Vec<&str> = to_target.flat_map(|reference| &reference.keys).filter_map(Node::text).collect();
+    let mut seen = BTreeSet::new();
+    let keys: Vec<&str> = to_target.flat_map(|reference| &reference.keys).filter_map(Node::text).filter(|key| seen.insert(*key)).collect();
     (!keys.is_empty()).then(|| Setting::new(phrase!("Keys", "键"), keys.join(", ")))
 }
 

@@ -26,6 +26,14 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
     let Some((pod, mut refusal)) = subject.pod.as_deref().zip(subject.refusal()) else { return Vec::new() };
     let deciding = deciding_reason(&subject.report.cluster, pod, &refusal);
     refusal.reasons.order_by_key(|reason| Reverse((reason.what == deciding, reason.what)));
+    // The scheduler lists each value of a taint separately.
+    refusal.reasons.dedup_by(|next, first| {
+        let is_same_taint = first.taint().is_some() && first.taint() == next.taint();
+        if is_same_taint {
+            first.nodes = first.nodes.saturating_add(next.nodes);
+        }
+        is_same_taint
+    });
     let mut panels = Vec::new();
     // If its claim is the cause, that has a card of its own.
     for reason in refusal.reasons.iter().filter(|reason| reason.what != RefusalReason::Claim || subject.is_cause) {
@@ -36,7 +44,8 @@ pub(super) fn panels(subject: &Subject<'_>) -> Vec<Panel> {
         };
         let total = refusal.of.map(|n| phrase!("0 of {n} ‹node fits|nodes fit›", "{n} 个节点都不合适", n = n));
         let health = if reason.what == deciding { Health::Broken } else { Health::Unknown };
-        let mut card = ObjectCard::new(subject.part(&format!("refusal:{}", panels.len())), words(title.clone()), Symbol::Node);
+        let symbol = if reason.what == RefusalReason::Claim { Symbol::Volume } else { Symbol::Node };
+        let mut card = ObjectCard::new(subject.part(&format!("refusal:{}", panels.len())), words(title.clone()), symbol);
         (card.health, card.state) = (health, total.map(words));
         let mut settings = vec![Setting::new(phrase!("Scheduler", "调度器"), reason.words).failing_if(reason.what == deciding)];
         settings.extend(details(subject, pod, reason));

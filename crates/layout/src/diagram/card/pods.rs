@@ -23,7 +23,7 @@ pub(in crate::diagram) fn of_pods(report: &Ranked<'_>, id: PartId, name: Caption
     let is_newest_failure = |pod: &Pod| pod.is_well() == Some(false) && pod.printed_age_secs().is_some_and(|secs| Some(secs) < youngest);
     let shown = ended.into_iter().filter(|pod| live.is_empty() || is_newest_failure(pod) || is_incident(pod));
     let counted: Vec<&Pod> = live.iter().copied().chain(shown).collect();
-    let urgency = |pod: &Pod| (Reverse(pod_health(report, pod)), pod.is_well() != Some(false), Reverse(restarts(pod)));
+    let urgency = |pod: &Pod| (Reverse(pod_health(report, pod)), pod.is_well() != Some(false), Reverse(pod.restart_count()));
     let Some(worst) = counted.iter().min_by_key(|pod| urgency(pod)) else { return card };
     card.health = pod_health(report, worst);
     card.count = Readiness::of(report, live.iter().copied());
@@ -45,13 +45,9 @@ pub(in crate::diagram) fn of_pod(report: &Ranked<'_>, name: Caption, symbol: Sym
     card
 }
 
-fn restarts(pod: &Pod) -> u64 {
-    pod.restarts.as_ref().map_or(0, |restarts| restarts.value.count)
-}
-
 /// `None` for a pod that runs and is ready.
 pub(in crate::diagram) fn state(pod: &Pod) -> Option<Caption> {
-    let restarts = restarts(pod);
+    let restarts = pod.restart_count();
     let is_unwell = pod.is_well() == Some(false);
     match pod_status(pod) {
         "" | "Running" if !is_unwell => None,

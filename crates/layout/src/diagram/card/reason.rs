@@ -4,6 +4,7 @@ use porthole_base::kind::Kind;
 use porthole_base::phrase;
 use porthole_diagnose::result::finding::{Finding, Severity};
 use porthole_model::object_ref::ObjectRef;
+use porthole_model::pod::Pod;
 
 use crate::diagram::card::ObjectCard;
 use crate::diagram::chips::words;
@@ -20,7 +21,7 @@ impl ObjectCard {
         self.objects.iter().take(MAX_OBJECTS).flat_map(about).filter(|(_, finding)| finding.severity > Severity::Info)
     }
 
-    pub(crate) fn shows_state(&self) -> bool {
+    fn shows_state(&self) -> bool {
         self.state.is_some() || self.lacks_pods()
     }
 
@@ -35,10 +36,16 @@ impl ObjectCard {
         if !self.is_faulty() || self.brief.is_some() {
             return None;
         }
-        let weight = |(id, finding): &(&ObjectRef, &Finding)| (finding.subject == **id, cause_of(finding).is_some(), finding.severity);
-        match self.alarms(report).max_by_key(weight) {
-            Some((id, finding)) if finding.subject == *id && id.kind != Kind::Node && cause_of(finding).is_some() => cause_of(finding),
-            _ if self.shows_state() => None,
+        let causes = self.objects.iter().take(MAX_OBJECTS).filter_map(|id| report.named_cause(id));
+        // A cause that is absent has a card of its own while its incident is open.
+        let causes = causes.filter(|cause| self.rank.is_none() || cause.absent_part().is_none());
+        if let Some(cause) = causes.max_by_key(|finding| finding.severity) {
+            return cause_of(cause);
+        }
+        if self.shows_state() {
+            return None;
+        }
+        match self.alarms(report).max_by_key(|(id, finding)| (finding.subject == **id, finding.severity)) {
             Some((id, finding)) => Some(of_finding(report, id, finding, depends())),
             None if report.diagnosis.incidents.is_empty() => Some(words(phrase!("not ready", "未就绪"))),
             None => depends().or_else(|| Some(words(phrase!("part of this fault", "与此故障有关")))),
@@ -52,7 +59,7 @@ pub(in crate::diagram) fn cause_of(finding: &Finding) -> Option<Caption> {
 }
 
 fn of_finding(report: &Ranked<'_>, id: &ObjectRef, finding: &Finding, depends: Option<Caption>) -> Caption {
-    let restarts = report.cluster.pods.get(id).and_then(|pod| pod.restarts.as_ref()).map_or(0, |restarts| restarts.value.count);
+    let restarts = report.cluster.pods.get(id).map_or(0, Pod::restart_count);
     let is_logged = finding.log_line().is_some();
     if let Some(call) = finding.call().filter(|call| call.from == *id) {
         return words(phrase!("calls to {name} fail", "对 {name} 的调用失败", name = call.to.workload().1));

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use porthole_base::kind::Kind;
 use porthole_base::phrase;
+use porthole_base::pod_status::PodState;
 use porthole_diagnose::result::finding::Severity;
 use porthole_model::cluster::Cluster;
 use porthole_model::component::{Placement, Role};
@@ -107,9 +108,9 @@ fn with_pods(report: &Ranked<'_>, draft: &Workload<'_>, id: &ObjectRef, pods: &[
 /// Whether a run has completed or a replica has started since this one failed, and the diagnosis has no warning about it.
 fn is_superseded(report: &Ranked<'_>, pod: &Pod, completed_age: Option<i64>) -> bool {
     let is_older = completed_age.zip(pod.age_secs.as_ref()).is_some_and(|(completed, own)| completed <= own.value);
-    pod.has_finished()
+    (pod.has_finished() || pod.state() == PodState::Exited)
         && !pod.is_completed()
-        && (is_older || report.cluster.is_replaced(pod))
+        && (is_older && pod.has_finished() || report.cluster.is_replaced(pod))
         && report.findings_about(&pod.id).all(|finding| finding.severity == Severity::Info)
 }
 

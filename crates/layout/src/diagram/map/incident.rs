@@ -16,7 +16,7 @@ use crate::diagram::chips::words;
 use crate::diagram::focus::Focus;
 use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::callout::callout;
-use crate::diagram::map::inventory::{Inventory, Item, Layer};
+use crate::diagram::map::inventory::{Inventory, Item, Layer, MAX_ENDS};
 use crate::diagram::map::waits;
 use crate::health::Ranked;
 use crate::scene::{Drawn, Health, Symbol};
@@ -115,7 +115,8 @@ pub(super) fn mark(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>) 
     let call = root.call();
     let callee = call.filter(|call| call.is_callee_at_fault).and_then(|call| all.find(report, &call.to));
     for (at, item) in all.items.iter_mut().enumerate().filter(|(_, item)| item.card.rank.is_some() && item.card.health == Health::Broken) {
-        let has_cause = item.card.alarms(report).any(|(id, finding)| finding.is_root() && finding.subject == *id);
+        let has_cause =
+            item.card.alarms(report).any(|(id, finding)| finding.is_root() && finding.subject == *id && finding.absent_part().is_none());
         if item.card.symbol.is_workload() && item.card.brief.is_none() && !has_cause && ![cause, callee].contains(&Some(at)) {
             item.card.health = Health::Look;
         }
@@ -130,9 +131,12 @@ fn mark_root(all: &mut Inventory, report: &Ranked<'_>, focus: &Focus<'_>, root: 
         item.card.health = focus.colour_of_cause();
         item.card.rank = item.card.rank.or(Some(focus.objects.len()));
         item.card.brief = root.root_brief().cloned();
+        if *id != root.subject && item.card.presence == Drawn::NotShown {
+            item.card.presence = Drawn::Seen;
+        }
         // Other pods of the workload may fail in another way, and their STATUS would contradict the large words.
         let Some(pod) = report.cluster.pods.get(id).filter(|pod| pod.is_well() == Some(false)) else { continue };
-        let mut replicas = item.card.dots.iter().filter_map(|(other, _)| report.cluster.pods.get(other));
+        let mut replicas = item.card.objects.iter().take(MAX_ENDS).filter_map(|other| report.cluster.pods.get(other));
         if replicas.any(|other| other.is_well() == Some(false) && other.state() != pod.state()) {
             item.card.state = pods::state(pod);
         }

@@ -12,7 +12,6 @@ use porthole_model::identity::{Basis, Owner};
 use porthole_model::object_ref::ObjectRef;
 
 use crate::diagram::card::ObjectCard;
-use crate::diagram::card::reason::cause_of;
 use crate::diagram::focus::Focus;
 use crate::diagram::map::arrows::Arrow;
 use crate::diagram::map::cards::{is_infrastructure, object, pods_of, workload, workload_id};
@@ -178,13 +177,7 @@ impl Inventory {
         let cause = focus.findings.first().and_then(|(root, _)| name(self.find(report, &root.subject)?));
         let affected: BTreeSet<usize> =
             focus.incident.iter().flat_map(|incident| &incident.affected).filter_map(|id| self.find(report, id)).collect();
-        // Looking up the findings of every card would be slow, and only a known cause replaces a state.
-        let causes = report.diagnosis.findings.iter().filter(|finding| cause_of(finding).is_some());
-        let with_cause: BTreeSet<usize> = causes.flat_map(|finding| self.listings.of(&finding.subject)).collect();
         for (at, item) in self.items.iter_mut().enumerate().filter(|(_, item)| item.card.is_faulty()) {
-            if !item.is_unique() && item.card.shows_state() && !with_cause.contains(&at) {
-                continue;
-            }
             let needed = targets.get(&at).or(cause.as_ref().filter(|_| affected.contains(&at)));
             // Changing a card copies it.
             if let Some(state) = item.card.better_state(report, needed.map(String::as_str)) {

@@ -35,7 +35,7 @@ fn shared_prefix<'a>(names: &[&'a str], reserved: &[&str]) -> Option<&'a str> {
         *counts.entry(prefix).or_default() += 1;
     }
     let all: BTreeSet<&str> = names.iter().chain(reserved).copied().collect();
-    let makes_namesakes = |prefix: &str| names.iter().any(|name| name.strip_prefix(prefix).is_some_and(|rest| all.contains(rest)));
+    let makes_namesakes = |prefix: &str| all.iter().any(|name| name.strip_prefix(prefix).is_some_and(|rest| all.contains(rest)));
     // `cert-` of `cert-manager` and `cert-manager-webhook` is only the beginning of a name.
     let splits_name = |prefix: &str| {
         let mut next_words = names.iter().filter_map(|name| name.strip_prefix(prefix)?.split('-').next());

@@ -90,7 +90,10 @@ impl Progress {
         // The last attempt of a failed task shows how far that got.
         let has_failed = item.card.count.all == 0 && item.card.is_faulty();
         let pods = pods.filter(|pod| has_failed && pod.state() == PodState::Exited || !report.has_finished(pod));
-        let Some((pod, name)) = pods.max_by_key(|pod| pod_health(report, pod)).zip(item.name()) else { return };
+        let Some((pod, name)) = pods.max_by_key(|pod| (pod.state() != PodState::Terminating, pod_health(report, pod))).zip(item.name())
+        else {
+            return;
+        };
         let (stated, statements) = if pod.merely_runs() { (Some(pod), Vec::new()) } else { sources(&report.cluster, &pod.id) };
         let diagnosed = report.findings_about(&pod.id).find_map(|finding| failed_stage(finding, &pod.id));
         let all = states(stated, &statements, diagnosed);

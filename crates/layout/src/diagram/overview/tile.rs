@@ -79,7 +79,7 @@ pub(super) fn owners(inventory: &Inventory, products: &[Option<&'static Product>
 pub(super) fn title(name: &str, is_partial: bool) -> Caption {
     match name {
         "" => Caption::NamespaceNotTold,
-        _ if is_partial => words(phrase!("Rest of {name}", "{name} 的其余部分", name = name)),
+        _ if is_partial => words(phrase!("Part of {name}", "{name} 的一部分", name = name)),
         _ => Caption::Name(name.to_owned()),
     }
 }

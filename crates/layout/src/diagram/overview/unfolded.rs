@@ -51,9 +51,15 @@ pub(super) fn map(report: &Ranked<'_>, inventory: &Inventory, owners: &[Option<&
     if let Some(map) = connected(report, inventory, owners, focus, Some(name)) {
         return Some(map);
     }
-    let own: Vec<usize> =
-        (0..).zip(items()).filter(|(_, (item, owner))| item.namespace == name && owner.is_none()).map(|(at, _)| at).collect();
-    let has_add_ons = items().any(|(item, owner)| item.namespace == name && owner.is_some() && item.card.count.all > 0);
+    let (mut own, mut has_add_ons) = (Vec::new(), false);
+    for (at, (item, owner)) in items().enumerate().filter(|(_, (item, _))| item.namespace == name) {
+        // The faults of a namespace are read together. The services that every cluster has keep their place.
+        if owner.is_none() || item.card.is_faulty() && item.layer != Layer::Core {
+            own.push(at);
+        } else {
+            has_add_ons |= item.card.count.all > 0;
+        }
+    }
     Some(Map::in_cluster(report, inventory.clone(), focus, tile::title(name, has_add_ons), name, &own).inside(middle()))
 }
 
