@@ -10,7 +10,6 @@ use crate::ui::lesson::class_strings::BACK_TO_CLASS;
 use crate::ui::lesson::journey::JourneyScreen;
 use crate::ui::lesson::view::lesson;
 use crate::ui::logs::view::log_panel;
-use crate::ui::reference::search::grouping;
 use crate::ui::shell::full_screen::use_full_screen;
 use crate::ui::shell::handout::want_proofs;
 use crate::ui::shell::stage::stage;
@@ -84,7 +83,6 @@ fn StageFrame(props: &StageFrameProps) -> Html {
         <main class={classes!("stage", full.then_some("is-full"))} id="main" tabindex="-1">
             <h1 class="sr-only">{ app.t(page::RESULT) }</h1>
             { stage_bar(app, full, switch) }
-            { grouping(app) }
             <div class="stage-view">{ stage(app) }</div>
             if app.state.drawer.is_some() { { drawer(app) } } else { { log_panel(app) } }
         </main>

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::reference::search::search;
+use crate::ui::reference::search::{grouping, search};
 use crate::ui::shell::breadcrumb::breadcrumb;
 use crate::ui::shell::strings as page;
 use crate::ui::shell::tabs;
@@ -45,6 +45,7 @@ pub(crate) fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> 
                 if matches!(shown, View::Architecture | View::Nodes) {
                     <div class="stage-bar is-second">
                         { breadcrumb(app) }
+                        { grouping(app) }
                         { tabs::tab(app, analysis, View::Nodes, shown) }
                         { aside_switch(app, "button stage-switch") }
                         { faults_switch(app) }
@@ -60,6 +61,7 @@ pub(crate) fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> 
                 View::Lesson => Html::default(),
                 _ => way_back(app, tabs::name(shown)),
             } }
+            { grouping(app) }
             if app.state.is_set_aside() { { aside_switch(app, "button stage-switch") } }
             { faults_switch(app) }
             if has_search { { search(app) } }

@@ -1,5 +1,9 @@
 //! Fetches details from the worker on demand: everything that is not in the report summary.
 
+use std::cell::Cell;
+use std::pin::Pin;
+use std::task::{Context, Poll, Waker};
+
 use gloo_timers::callback::Timeout;
 use porthole_layout::request::LayoutRequest;
 use wasm_bindgen_futures::spawn_local;
@@ -20,12 +24,21 @@ pub(crate) fn use_answers(app: &App) {
     let after_cancel = || app.answerable_run().map(|run| (run, app.state.wanted())).filter(|(_, wanted)| !wanted.is_empty());
     let question = app.state.question().or_else(after_cancel);
     let progress = use_mut_ref(Progress::default);
-    use_effect_with(question, move |question| {
-        let Some((run, wanted)) = question.clone() else { return };
+    let last_run = use_mut_ref(|| app.state.run_no);
+    let is_same_run = last_run.replace(app.state.run_no) == app.state.run_no;
+    let fetching = use_memo(question.clone(), |question| {
+        let Some((run, wanted)) = question.clone() else { return Cell::new(None) };
+        let client = app.services.client.clone();
+        let replies: Replies = Box::pin(async move { fetch_answers(&client, wanted).await });
+        // The worker can answer while the page renders. A new run may first stop the worker, in an effect.
+        Cell::new(Some((run, if is_same_run { started(replies) } else { replies })))
+    });
+    use_effect_with(question, move |_| {
+        let Some((run, replies)) = fetching.take() else { return };
         progress.borrow_mut().asked += 1;
         let number = progress.borrow().asked;
         spawn_local(async move {
-            let answers = match fetch_answers(&app.services.client, wanted).await {
+            let answers = match replies.await {
                 Ok(answers) => answers,
                 Err(fault) => return app.send(Msg::Failed(run, fault)),
             };
@@ -45,6 +58,16 @@ pub(crate) fn use_answers(app: &App) {
             }
         });
     });
+}
+
+type Replies = Pin<Box<dyn Future<Output = Result<Answers, Fault>>>>;
+
+/// Sends the first query now. A future does nothing until it is polled.
+fn started(mut replies: Replies) -> Replies {
+    match replies.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(outcome) => Box::pin(std::future::ready(outcome)),
+        Poll::Pending => replies,
+    }
 }
 
 /// The numbers of the latest question that was asked, and of the latest that was answered.
