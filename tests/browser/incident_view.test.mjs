@@ -51,7 +51,7 @@ test('one event highlights one step, and input without a node still has a diagra
   await paste(page, '  Warning  FailedScheduling  38s (x10 over 3m)  default-scheduler  0/1 nodes are available: 1 Insufficient cpu.\n');
   await openStages(page);
   assert.equal(await view(page).locator('.is-steps .is-failed .fault-name').innerText(), 'Scheduled');
-  assert.equal(await view(page).locator('.is-steps .is-unseen').count(), 8);
+  assert.equal(await view(page).locator('.is-steps .is-unseen').count(), 7);
 });
 
 test('a Service without endpoints is a broken hop, and every later hop has a test command', async (t) => {

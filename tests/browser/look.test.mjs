@@ -58,7 +58,8 @@ function measureCaptions() {
     const ring = part.querySelector('.dg-focus').getBBox();
     const gap = part.matches('.dg-chip, .dg-band') ? 2 : 4;
     const box = { left: ring.x + gap, top: ring.y + gap, right: ring.x + ring.width - gap, bottom: ring.y + ring.height - gap };
-    const captions = [...part.querySelectorAll('text')].map((it) => {
+    // The letter of another incident is centred on the corner of its card.
+    const captions = [...part.querySelectorAll('text:not(.dg-letter-sign)')].map((it) => {
       const { x, y, width, height } = it.getBBox();
       return { text: it.textContent.trim(), left: x, right: x + width, top: y, bottom: y + height };
     });
