@@ -135,11 +135,11 @@ fn the_failing_add_ons_of_a_namespace_share_its_frame() {
 
 #[test]
 fn a_node_holds_the_pods_that_it_evicted() {
-    let report = read(include_str!("../rules/node-evicts-pods/fires-shown-as-errors.txt").split("#=").next().unwrap());
+    let report = read(include_str!("../rules/node-evicts-pods/fires-replaced-at-once.txt").split("#=").next().unwrap());
     let scene = picture(&report);
     let node = scene.parts.iter().position(|part| title_text(part, Lang::En) == "w-4");
     let inside: Vec<String> = scene.parts.iter().filter(|part| part.parent == node).map(|part| title_text(part, Lang::En)).collect();
-    assert!(["cart", "ledger", "web"].iter().all(|name| inside.iter().any(|title| title == name)), "{}", words(&scene));
+    assert!(["ledger", "web"].iter().all(|name| inside.iter().any(|title| title == name)), "{}", words(&scene));
 }
 
 #[test]

@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole_base::span::Span;
-use porthole_model::identity::WorkloadId;
 use porthole_model::node::Node;
 use porthole_model::pod::Pod;
 use porthole_model::query::pods::{pod_line, pod_status};
-use porthole_model::query::workload::{replica_set, workload_of, youngest_sibling};
+use porthole_model::query::workload::{workload_of, youngest_sibling};
 
 use crate::read::Input;
 use crate::read::recency::newest_event;
@@ -32,30 +31,21 @@ pub(crate) fn evicted_workloads<'a>(input: &'a Input<'_>) -> BTreeSet<(Option<&'
 pub(crate) fn waves<'a>(input: &'a Input<'_>) -> Vec<Wave<'a>> {
     let mut by_node: BTreeMap<&str, Vec<(&Pod, i64, Span)>> = BTreeMap::new();
     let mut seen: BTreeSet<(Option<&str>, String)> = BTreeSet::new();
-    let evicted = || input.noteworthy_pods().filter(|pod| pod_status(pod) == "Evicted");
-    let mut evicting: BTreeSet<&str> = evicted().filter_map(Pod::node_name).collect();
-    evicting.retain(|node| !names_pressure(input, node));
-    for pod in evicted().chain(evicting.iter().flat_map(|node| input.pods_on(node)).filter(|pod| was_stopped(pod))) {
-        let Some(node) = pod.node_name().filter(|node| evicting.contains(node)) else { continue };
+    for pod in input.noteworthy_pods().filter(|pod| pod_status(pod) == "Evicted") {
+        let Some(node) = pod.node.as_ref().filter(|node| !names_pressure(input, &node.value)) else { continue };
         // A ReplicaSet may have many evicted pods. One is enough.
         if seen.insert((pod.id.namespace.as_deref(), workload_of(pod)))
             && let Some((ago, line)) = evicted_ago(input, pod)
         {
-            by_node.entry(node).or_default().push((pod, ago, line));
+            by_node.entry(node.value.as_str()).or_default().push((pod, ago, line));
         }
     }
     let waves = by_node.into_iter().filter_map(|(node, mut pods)| {
         let last = pods.iter().map(|(_, ago, _)| *ago).min().filter(|ago| !is_old(*ago))?;
         pods.retain(|(_, ago, _)| ago - last <= WAVE_SECS);
-        (pods.len() > 1 && pods.iter().any(|(pod, ..)| pod_status(pod) == "Evicted")).then_some(Wave { node, pods })
+        (pods.len() > 1).then_some(Wave { node, pods })
     });
     waves.collect()
-}
-
-/// Whether a pod that should keep running has failed permanently. An evicted pod often shows only how its containers ended.
-fn was_stopped(pod: &Pod) -> bool {
-    let should_run = !WorkloadId::of_replica(pod).is_task() && (replica_set(pod).is_some() || pod.component.is_some());
-    should_run && pod.has_finished() && matches!(pod_status(pod), "Error" | "ContainerStatusUnknown")
 }
 
 /// Whether conditions or a kubelet log name the pressure. Other rules report that.
@@ -63,9 +53,8 @@ fn names_pressure(input: &Input<'_>, node: &str) -> bool {
     input.nodes.get(node).is_some_and(Node::has_pressure) || input.logs().any(|it| it.signature.ends_with("-pressure"))
 }
 
-/// How long ago it was evicted, by its event, else at most: by its own age or that of its replacement.
+/// How long ago it was evicted, by its event, else by the age of its replacement.
 fn evicted_ago(input: &Input<'_>, pod: &Pod) -> Option<(i64, Span)> {
     let event = newest_event(input.events_of(pod).filter(|it| it.reason == "Evicted")).and_then(|it| Some((it.age_secs?, it.span)));
-    let age = |it: &Pod| Some((it.age_secs.as_ref()?.value, pod_line(it)));
-    event.or_else(|| youngest_sibling(input, pod).into_iter().chain([pod]).filter_map(age).min())
+    event.or_else(|| youngest_sibling(input, pod).and_then(|it| Some((it.age_secs.as_ref()?.value, pod_line(it)))))
 }
